@@ -2,7 +2,7 @@ bills-revoked-partition violated: Biller on n1 has assigned=Set(orders-0), forei
    197.  0.767s  n1 is asked to shut down
   1327.  5.234s  n2 is assigned orders-0, orders-1 in a rebalance of the group billing
   1344.  5.287s  n2/biller gets TopicPartitionsAssigned(TopicSubscription(Set(orders),Some(n2/biller)),Set(orders-0, orders-1)) from n2/kafka-consumer-1, and changes assigned from null to Set(orders-0, orders-1)  RevokedRecords.java:31
-  1978.  8.534s  n1 is assigned orders-0 in a rebalance of the group billing
+  1977.  8.533s  n2 is assigned orders-1 in a rebalance of the group billing
   1979.  8.537s  n1/kafka-consumer-1 gets its timer PollTask after 59ms, and sends TopicPartitionsAssigned to n1/biller
   1980.  8.537s  n1/biller gets TopicPartitionsAssigned(TopicSubscription(Set(orders),Some(n1/biller)),Set(orders-0)) from n1/kafka-consumer-1, and changes assigned from null to Set(orders-0)  RevokedRecords.java:31
   2017.  8.542s  n1 fetches "o0" (orders-0, offset 0), "o2" (orders-0, offset 1), "o4" (orders-0, offset 2), "o6" (orders-0, offset 3) and 46 more

@@ -6,7 +6,7 @@ charged-twice violated: payments.example.com has keys=[], charges=[/charges/1, /
   1947. 10.005s  n2/sharding/Order gets ShardHome from n1, and sends ShardingEnvelope(1,Pay[cents=100, replyTo=n2/ask]) to n1
   1952. 10.005s  n1/sharding/Order gets ShardingEnvelope(1,Pay[cents=100, replyTo=n2/ask]) from n2
   1953. 10.005s  n1/sharding/Order/49 gets ShardingEnvelope(1,Pay[cents=100, replyTo=n2/ask]) from n1/sharding/Order, starts the entity Order/1, and sends Pay[cents=100, replyTo=n2/ask] to n1/sharding/Order/49/1  WebShop.java:27
-  1954. 10.005s  n1/sharding/Order/49/1 starts, and logs "No default snapshot store configured! To configure a default snapshot-store plugin set the `pekko.persistence.snapshot-store.plugin` key"  OrderEntity.java:38
+  1955. 10.005s  n1/sharding/Order/49/1 gets Pay[cents=100, replyTo=n2/ask] from n1/sharding/Order/49, and stashes the message
   1959. 10.006s  n1/sharding/Order/49/1 runs                                                          OrderEntity.java:64
   1997. 10.008s  "POST payments.example.com/charges/1" arrives, n1 adds /charges/1 to payments.example.com charges, and sends "HTTP 200 for POST payments.example.com/charges/1"  WebShopScenario.java:30
   1998. 10.009s  "HTTP 200 for POST payments.example.com/charges/1" fails on its way
