@@ -20,6 +20,8 @@ final class LatencyDraws {
     private static final int NANOS_PER_MICRO = 1000;
     /** The latencies of a database or service, in microseconds; each execution draws a narrower range. */
     private static final Latency TO_SERVICE = new Latency(1, 20_000, 0);
+    /** The longest ordinary wait for a thread or for a service. */
+    static final long LONGEST_TURN_NANOS = TO_SERVICE.mostMicros() * NANOS_PER_MICRO;
     /** Each execution draws the typical wait of its slowest actor from this range, in microseconds. */
     private static final LogUniform SLOWEST_MICROS = new LogUniform(100, 4_000);
     /** The ratio between the typical waits of the slowest and the fastest actor, as a power of two. */

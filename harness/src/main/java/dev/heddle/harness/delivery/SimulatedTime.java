@@ -159,6 +159,9 @@ public final class SimulatedTime extends TimeModel {
             node.failingCall(0);
         }
         network.dueBy(context.nowNanos() + latencies.longestNanos());
+        for (Pending pending : ready) {
+            pending.dueNanos = Math.min(pending.dueNanos, context.nowNanos() + LatencyDraws.LONGEST_TURN_NANOS);
+        }
         latencies.stopFaults();
         firstTimer = null;
     }

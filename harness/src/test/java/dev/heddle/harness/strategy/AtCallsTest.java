@@ -99,4 +99,12 @@ class AtCallsTest {
         assertTrue(bench.follow("slow-service n1 3s"));
         assertEquals(dueNanos + Duration.ofSeconds(3).toNanos(), bench.world.time().nextNanos());
     }
+
+    @Test
+    void theFairEndEndsTheDelayOfACallThatIsOnItsWay() {
+        Bench bench = calling(List.of("write"));
+        assertTrue(bench.follow("slow-service n1 60s"));
+        assertTrue(bench.follow("settle 10s"));
+        assertTrue(bench.world.time().nextNanos() - bench.world.nowNanos() < Duration.ofSeconds(1).toNanos());
+    }
 }
