@@ -62,6 +62,8 @@ final class ClassStatics {
 
     private ClassStatics(Class<?> type) {
         this.type = type;
+        // Each use of a static field hashes this object, which is slow for as long as its header has no hash.
+        IdentityHashes.assign(this, hashCode());
         isOfDatabase = SpecialCase.EMBEDDED_DATABASE.appliesTo(type.getName()) && !Driver.class.isAssignableFrom(type);
         Class<?> superclass = type.getSuperclass();
         ClassStatics above = superclass == null || superclass.getModule().isNamed() ? null : of(superclass);

@@ -187,9 +187,10 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
     private static List<List<Object>> rows(Connection connection, String query) {
         try (Statement statement = connection.createStatement(); ResultSet result = statement.executeQuery(query)) {
             List<List<Object>> rows = new ArrayList<>();
+            int columns = result.getMetaData().getColumnCount();
             while (result.next()) {
                 List<Object> row = new ArrayList<>();
-                for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+                for (int column = 1; column <= columns; column++) {
                     row.add(result.getObject(column));
                 }
                 rows.add(row);
