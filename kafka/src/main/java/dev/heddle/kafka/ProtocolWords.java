@@ -165,7 +165,7 @@ final class ProtocolWords {
     }
 
     private static String quoted(KafkaRecord record) {
-        return '"' + Excerpt.ofValue(String.valueOf(record.value())) + '"';
+        return record.value() == null ? "null" : '"' + Excerpt.ofValue(record.value()) + '"';
     }
 
     /** Returns a verb with its first objects, or an empty text if there are none. */

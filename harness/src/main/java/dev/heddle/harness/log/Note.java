@@ -13,6 +13,9 @@ public record Note(Kind kind, String text, String about, Site site) {
     /** The value that has changed if a group gives a node other partitions. */
     public static final String ASSIGNMENT = "the assignment";
 
+    /** The subject of the note that says which version of the application a process starts. */
+    public static final String VERSION = "the version";
+
     /** The beginning of the subject of a note that is about a table of a database. */
     public static final String TABLE = "table ";
 

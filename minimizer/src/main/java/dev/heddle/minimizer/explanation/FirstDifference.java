@@ -6,6 +6,7 @@ import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.StepRecord;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,8 @@ public record FirstDifference(
         List<Integer> own = compared(wrong);
         List<Integer> others = compared(right);
         Set<String> ignored = differentFromTheStart(wrong.execution(), right.execution());
+        // If the bug is an upgrade, the execution without it has no versions.
+        ignored.add(Note.VERSION);
         for (int i = 0; i < Math.min(own.size(), others.size()); i++) {
             Sentences.Sentence with = wrong.of(own.get(i));
             Sentences.Sentence without = right.of(others.get(i));
@@ -64,7 +67,7 @@ public record FirstDifference(
                 .filter(step -> one.event(step) instanceof Boot && other.event(step) instanceof Boot).boxed()
                 .flatMap(step -> NodeChange.between(
                         one.step(step).node().after().fields(), other.step(step).node().after().fields()).stream())
-                .map(NodeChange.FieldChange::field).collect(Collectors.toSet());
+                .map(NodeChange.FieldChange::field).collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Returns the application's messages of a step with all their contents. */

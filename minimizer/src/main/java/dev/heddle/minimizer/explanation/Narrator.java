@@ -106,6 +106,7 @@ public final class Narrator {
         }
         relevance.addWriters(violation);
         relevance.addMentions(violation);
+        pass.filter(found -> end.liveness()).ifPresent(found -> relevance.addSubstitutes(violation, found.passing()));
         relevance.addLandmarks(pass.map(found -> texts(found.passing())).orElse(Set.of()));
 
         Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);

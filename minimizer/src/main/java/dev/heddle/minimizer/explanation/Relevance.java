@@ -169,9 +169,7 @@ final class Relevance {
                     .anyMatch(argument -> violation.detail().contains(argument.group(1)));
             raise(step, stores ? NOVEL : 0);
         }
-        QUOTED.matcher(violation.detail()).results().limit(2).forEach(quoted -> {
-            Predicate<String> names =
-                    Pattern.compile("(?<!\\w)" + Pattern.quote(quoted.group(1)) + "(?!\\w)").asPredicate();
+        subjects(violation).forEach(names -> {
             for (int step = 0; step < relevance.length; step++) {
                 raise(step, sentences.of(step).weight() > 0 && names.test(sentences.of(step).text()) ? NOVEL : 0);
                 for (Note deed : sentences.of(step).deeds()) {
@@ -179,6 +177,33 @@ final class Relevance {
                 }
             }
         });
+    }
+
+    /** Returns a test for the texts that name each subject of a violation. */
+    private static Stream<Predicate<String>> subjects(Violation violation) {
+        return QUOTED.matcher(violation.detail()).results().limit(2)
+                .map(quoted -> Pattern.compile("(?<!\\w)" + Pattern.quote(quoted.group(1)) + "(?!\\w)").asPredicate());
+    }
+
+    /** Adds the steps that handle another value where a passing execution handles the subject of the violation. */
+    void addSubstitutes(Violation violation, Sentences passing) {
+        Set<String> usual = IntStream.range(0, passing.execution().size()).mapToObj(passing::of)
+                .flatMap(Relevance::events).collect(Collectors.toSet());
+        Set<String> verbs = subjects(violation).flatMap(names -> usual.stream().filter(names)).map(Relevance::verb)
+                .collect(Collectors.toCollection(HashSet::new));
+        for (int step = 0; step < relevance.length; step++) {
+            for (String event : events(sentences.of(step)).toList()) {
+                raise(step, !usual.contains(event) && verbs.remove(verb(event)) ? IMPORTANT : 0);
+            }
+        }
+    }
+
+    private static Stream<String> events(Sentences.Sentence sentence) {
+        return sentence.deeds().stream().filter(deed -> deed.kind() == Kind.EVENT).map(Note::text);
+    }
+
+    private static String verb(String clause) {
+        return clause.split(" ", 2)[0];
     }
 
     /** Adds a node's last write to a database before each crash or failed call, which shows how far it had come. */

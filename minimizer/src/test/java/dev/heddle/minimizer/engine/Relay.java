@@ -11,6 +11,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -22,7 +23,8 @@ import java.util.stream.IntStream;
  * which adds it and sends nothing. No node may reach the limit.
  *
  * <p>{@code write} and {@code sync} use the node's disk, {@code ask} sends an answer, {@code tell} sends the factor,
- * {@code later 3} adds by a timer, and {@code wait} is uncontrolled behavior.
+ * {@code later 3} adds by a timer, and {@code wait} is uncontrolled behavior. {@code publish} notes the sum for the
+ * story, and {@code version} the factor.
  */
 public record Relay(List<String> nodes, long limit, int factor, String unit) implements Target {
 
@@ -75,6 +77,10 @@ public record Relay(List<String> nodes, long limit, int factor, String unit) imp
                 node.disk().sync();
             } else if (text.startsWith("ask")) {
                 world.port().respond(new Response(to(), from(), Response.NO_OPERATION, "sum of " + factor));
+            } else if (text.startsWith("publish")) {
+                world.log().notes().add(Note.Kind.EVENT, "produces " + ((long[]) node.handle())[0], "");
+            } else if (text.startsWith("version")) {
+                world.log().notes().add(Note.Kind.EVENT, "starts version " + factor, Note.VERSION);
             } else if (text.startsWith("later")) {
                 world.port().arm(new Late(to(), this));
             } else if (text.startsWith("wait")) {

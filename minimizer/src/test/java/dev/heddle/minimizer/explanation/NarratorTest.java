@@ -135,6 +135,12 @@ class NarratorTest {
     }
 
     @Test
+    void theStartOfAnotherVersionIsNotWhereItGoesWrong() {
+        Story story = story(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands("version", "add 5"));
+        assertEquals(6, story.difference().event());
+    }
+
+    @Test
     void passesWithoutAPreemption() {
         Story story = story(new Racy(), LOST_UPDATE);
         assertTells(story, "4\\. n1 gets add.*preempted.*Racy.java:7", "5\\. .*count from 0 to 1", "6\\. n1 goes on");
@@ -192,17 +198,27 @@ class NarratorTest {
 
     /** Returns the story of a violation that occurs whenever an execution has a certain event. */
     private static Story blaming(String culprit, String events) {
+        return blaming(culprit, events, new Outcome.Violated(Violation.of("limit", List.of("n1"), "")));
+    }
+
+    private static Story blaming(String culprit, String events, Outcome.Violated end) {
         Relay target = Relay.of(2, 100);
         Schedule schedule = schedule(target, events);
-        Violation violation = Violation.of("limit", List.of("n1"), "");
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
             return Narrator.tell((variant, listener) -> {
                 Outcome outcome = replayer.lenient(variant, listener).outcome();
-                return variant.events().contains(Faults.VOCABULARY.parse(culprit))
-                        ? new Outcome.Violated(violation)
-                        : outcome;
-            }, null, schedule, violation);
+                return variant.events().contains(Faults.VOCABULARY.parse(culprit)) ? end : outcome;
+            }, null, schedule, end.violation());
         }
+    }
+
+    @Test
+    void tellsWhatIsPublishedInPlaceOfAMissingValue() {
+        String[] noise = IntStream.rangeClosed(1, 15).mapToObj(n -> "add 1" + "x".repeat(n)).toArray(String[]::new);
+        String events = BOOT + commands("add 44") + "crash n2\nrecover n2\n".repeat(10) + "crash n1\nrecover n1\n"
+                + commands("publish") + commands(noise);
+        var missing = new Outcome.Violated(Violation.of("limit", List.of("n1"), "\"44\" was never published"), true);
+        assertTells(blaming("crash n1", events, missing), "produces 0");
     }
 
     @ParameterizedTest

@@ -47,7 +47,7 @@ final class MainThread {
     void start() {
         host.launched = true;
         if (node.version() != AppVersion.ONLY) {
-            port.log().notes().add(Note.Kind.EVENT, "starts " + node.version().words(), "");
+            port.log().notes().add(Note.Kind.EVENT, "starts " + node.version().words(), Note.VERSION);
         }
         host.process().startMain(this::run);
     }
