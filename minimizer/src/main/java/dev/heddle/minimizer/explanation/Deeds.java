@@ -188,9 +188,10 @@ final class Deeds {
                 && (users.get(write.about()).size() > 1 || !shown && uses.get(write.about()).size() > 1);
     }
 
-    /** Returns the first clauses of a log line. */
+    /** Returns the first clauses of a log line. A stack trace is left out, as its lines depend on the JDK. */
     private static String logged(String text) {
-        String line = Sentences.plain(text).replaceFirst("^Cluster Node \\[\\S+\\] - ", "");
+        String message = text.replaceFirst("(?s)\\R(\\V*\\R)?\\tat .*", "");
+        String line = Sentences.plain(message).replaceFirst("^Cluster Node \\[\\S+\\] - ", "");
         return Excerpt.of(line.split("(?<=.{60})\\. |(?<=.{70}), (?=all |full )|\\.$", 2)[0], MAX_LOG_LENGTH);
     }
 

@@ -19,8 +19,8 @@ class OrderServiceTest {
     @ParameterizedTest
     @Tag("story")
     @CsvSource({"fire-and-forget, never published", "early-commit, never processed", "random-id, processed twice",
-        "renamed-field, never published"})
-    void aMistakeHasItsStory(String bug, String verdict) throws Exception {
-        FINDS.tells(bug, verdict);
+        "renamed-field, produces null"})
+    void aMistakeHasItsStory(String bug, String fact) throws Exception {
+        FINDS.tells(bug, fact);
     }
 }
