@@ -5,16 +5,20 @@ import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractQueuedLongSynchronizer;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /** The operations on which all waiting rests: park, wait, sleep and yield. */
 public final class WaitCalls {
     /** The real time for which a thread waits for a lock of the JDK that a thread outside of its simulation holds. */
     private static final long FOREIGN_NANOS = 50_000;
+    private static final Supplier<Map<Thread, StackTraceElement[]>> ALL_STACKS = Thread::getAllStackTraces;
 
     private WaitCalls() {}
 
@@ -45,7 +49,10 @@ public final class WaitCalls {
 
     /** Returns true if a thread waits for one of the JDK's own locks, which all simulations in this JVM share. */
     private static boolean isHeldOutside(SimulatedThread thread) {
-        if (thread.blocker == null || thread.blocker.getClass().getEnclosingClass() != ReentrantLock.class) {
+        Class<?> lock = thread.blocker == null ? null : thread.blocker.getClass().getEnclosingClass();
+        if (lock == ConcurrentHashMap.class) {
+            return !hasReaderOfMap(thread.process.jvm, thread.blocker.getClass());
+        } else if (lock != ReentrantLock.class) {
             return false;
         }
         Thread owner = RealThread.ownerOf(thread.blocker);
@@ -57,6 +64,23 @@ public final class WaitCalls {
         }
         Carrier carrier = Carrier.of(owner);
         return carrier == null ? owner.isAlive() : carrier.home != thread.process.jvm;
+    }
+
+    /**
+     * Returns true if a simulation has a suspended lookup in a bin of a map, which does not record its readers. This
+     * method has no lambda, because linking one writes to a map of the JDK, which may be the map in question.
+     */
+    private static boolean hasReaderOfMap(SimulatedJvm jvm, Class<?> bin) {
+        for (var stack : SimulatedJvm.outside(ALL_STACKS).entrySet()) {
+            Carrier carrier = Carrier.of(stack.getKey());
+            for (StackTraceElement frame : stack.getValue()) {
+                if (carrier != null && carrier.home == jvm && frame.getClassName().equals(bin.getName())
+                        && frame.getMethodName().equals("find")) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     @Intercept.BeforeBody("java.util.concurrent.locks.AbstractOwnableSynchronizer.setExclusiveOwnerThread")

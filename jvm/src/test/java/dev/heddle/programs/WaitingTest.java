@@ -8,6 +8,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Exchanger;
@@ -410,5 +412,57 @@ class WaitingTest {
             int[] rounds = IntStream.of(0, 0, 250).map(WaitingTest::roundsUntilPause).toArray();
             note(rounds[2] < 0.6 * rounds[1] ? "sooner" : rounds[2] + " rounds instead of " + rounds[1]);
         }).stories(1));
+    }
+
+    /** Returns a map whose keys all have the hash 0, so that it keeps them in a tree with a read-write lock. */
+    private static Map<Object, Long> collidingKeys() {
+        Map<Object, Long> map = new ConcurrentHashMap<>(128);
+        for (long i = 0; i < 32; i++) {
+            map.put(i << Integer.SIZE | i, i);
+        }
+        return map;
+    }
+
+    /** A key that runs code during a lookup. */
+    private record SlowKey(Runnable duringLookup) {
+        @Override
+        public boolean equals(Object other) {
+            duringLookup.run();
+            return true;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+    }
+
+    @Test
+    void aWriterOfAMapWaitsForAReaderOutsideOfTheSimulation() {
+        assertEquals("removed 0", story(() -> {
+            Map<Object, Long> map = collidingKeys();
+            Thread writer = Thread.currentThread();
+            SimulatedJvm.runOutside(() -> {
+                Semaphore reading = new Semaphore(0);
+                new Thread(() -> map.get(new SlowKey(() -> {
+                    reading.release();
+                    while (!(LockSupport.getBlocker(writer) instanceof Map.Entry)) {
+                        Thread.onSpinWait();
+                    }
+                }))).start();
+                reading.acquireUninterruptibly();
+            });
+            note("removed " + map.remove(0L));
+        }));
+    }
+
+    @Test
+    void aWriterOfAMapLetsASimulatedReaderFinish() {
+        assertEquals("removed 0", story(() -> {
+            Map<Object, Long> map = collidingKeys();
+            start("reader", () -> map.get(new SlowKey(() -> LockSupport.parkNanos(SECONDS.toNanos(2)))));
+            SECONDS.sleep(1);
+            note("removed " + map.remove(0L));
+        }));
     }
 }

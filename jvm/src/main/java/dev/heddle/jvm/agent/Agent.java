@@ -180,7 +180,7 @@ public final class Agent {
         SettingCalls.field(null, "");
         CollectorCalls.beforeReference(new Object());
         initialize(SpecialCase.class, IndirectCalls.class, ReflectiveAccess.class, SimulatedThread.class,
-                SimulatedJvm.class);
+                SimulatedJvm.class, WaitCalls.class);
     }
 
     private static void initialize(Class<?>... types) {
