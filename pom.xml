@@ -327,7 +327,6 @@
           <version>3.14.1</version>
           <configuration>
             <showWarnings>true</showWarnings>
-            <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <!-- classfile: Scala's annotations are not on the class path; processing: none is used. -->
               <arg>-Xlint:all,-classfile,-processing,-serial</arg>
@@ -468,6 +467,10 @@
     <!-- Static analysis of the main code: mvn clean package -Plint -Dmaven.test.skip -->
     <profile>
       <id>lint</id>
+      <properties>
+        <!-- Only here, because the new warnings of a later JDK must not break a user's build. -->
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
       <build>
         <plugins>
           <plugin>

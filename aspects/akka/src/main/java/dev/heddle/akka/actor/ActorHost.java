@@ -39,6 +39,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
      * @param custom the scenario's function for the text of a message, or null
      * @param corruptions the scenario's function for the variants of a message
      */
+    @SuppressWarnings("this-escape") // Texts asks for names only once actors run.
     protected ActorHost(SimulatedJvm jvm, Function<Object, String> custom, Function<Object, List<Object>> corruptions) {
         this.jvm = jvm;
         port = jvm.port();
