@@ -18,11 +18,12 @@
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-system</artifactId>
     </dependency>
+    <!-- Provided: the application brings these libraries, if it uses them. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+      <scope>provided</scope>
     </dependency>
-    <!-- Provided: the application brings these libraries, if it uses them. -->
     <dependency>
       <groupId>org.aspectj</groupId>
       <artifactId>aspectjrt</artifactId>
