@@ -74,11 +74,22 @@ enum FrameworkHook {
             collectSuite(get(runner, "suite"), call(get(runner, "args"), "filter"), tests);
             call(get(runner, "status"), "setCompleted");
         }
+    },
+    /** Surefire's own runner, which it uses for JUnit 3 and if it recognizes no framework. */
+    SUREFIRE_RUN("org/apache/maven/surefire/junit/", "execute", "Ljava/lang/ClassLoader;)V", true) {
+        @Override
+        void collect(Object runner, Object argument, SelectedTests tests) {
+            Class<?> type = (Class<?>) (argument instanceof Class ? argument : get(runner, "testClass"));
+            if (Stream.of(type.getMethods()).anyMatch(FrameworkHook::isJunit3Test)) {
+                tests.add(null, type.getName(), SelectedTests.UNNAMED, true);
+            }
+        }
     };
 
     /** The beginning of the names of the classes that may have the method, with slashes. */
     final String owner;
     final String method;
+    /** The descriptor of the method, or its end if versions differ in their first parameter. */
     final String descriptor;
     /** True if the method is replaced, and false if it is only watched. */
     final boolean runsTests;
@@ -96,6 +107,11 @@ enum FrameworkHook {
      * @param argument the method's argument, or its receiver if it has none
      */
     abstract void collect(Object receiver, Object argument, SelectedTests tests) throws Throwable;
+
+    private static boolean isJunit3Test(Method method) {
+        return method.getName().startsWith("test") && method.getParameterCount() == 0
+                && method.getReturnType() == void.class;
+    }
 
     /** Turns the parameters that a build tool has given to JUnit into system properties, which JUnit also reads. */
     private static void exportParameters(Object parameters) {

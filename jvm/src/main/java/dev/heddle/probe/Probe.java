@@ -90,7 +90,7 @@ public final class Probe {
         new ClassReader(bytes).accept(type, 0);
         for (MethodNode method : type.methods) {
             for (FrameworkHook hook : hooks) {
-                if (method.name.equals(hook.method) && method.desc.equals(hook.descriptor)
+                if (method.name.equals(hook.method) && method.desc.endsWith(hook.descriptor)
                         && method.instructions.size() > 0 && (method.access & Opcodes.ACC_STATIC) == 0) {
                     insert(hook, method);
                 }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.maven.artifact.Artifact;
+import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.lifecycle.LifecycleExecutor;
 import org.apache.maven.model.Plugin;
@@ -26,13 +29,18 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
  * One execution of a plugin that runs the project's tests, such as Surefire. Heddle lets the plugin start its JVM with
  * the {@link Probe}, to learn which tests it runs and how.
  *
+ * @param version the version of the plugin that is asked
  * @param id the id of the execution in the POM
  */
-record TestRunner(Plugin plugin, String goal, String id) {
+record TestRunner(Plugin plugin, String version, String goal, String id) {
     static final Map<String, String> UNIT_TESTS = Map.of(
             "org.apache.maven.plugins:maven-surefire-plugin", "test", "org.scalatest:scalatest-maven-plugin", "test");
     static final Map<String, String> INTEGRATION_TESTS =
             Map.of("org.apache.maven.plugins:maven-failsafe-plugin", "integration-test");
+
+    /** The first version of Surefire and Failsafe that knows JUnit 5, and the version that replaces older ones. */
+    private static final ComparableVersion KNOWS_JUNIT_5 = new ComparableVersion("2.22.0");
+    private static final String RECENT_SUREFIRE = "3.5.4";
 
     /** The settings for one JVM that runs no test. A plugin gets those that it knows. */
     private static final Map<String, String> FOR_PROBE = Map.of(
@@ -50,9 +58,24 @@ record TestRunner(Plugin plugin, String goal, String id) {
             String goal = goals.get(plugin.getKey());
             plugin.getExecutions().stream()
                     .filter(execution -> execution.getGoals().contains(goal) && isBound(execution.getPhase()))
-                    .forEach(execution -> runners.add(new TestRunner(plugin, goal, execution.getId())));
+                    .forEach(execution -> runners.add(
+                            new TestRunner(plugin, version(plugin, project), goal, execution.getId())));
         }
         return runners;
+    }
+
+    /** Returns a recent version for a Surefire that would not recognize the tests, such as the default of Maven 3.8. */
+    private static String version(Plugin plugin, MavenProject project) {
+        Set<String> libraries =
+                project.getArtifacts().stream().map(Artifact::getArtifactId).collect(Collectors.toSet());
+        // A recent Surefire would run only the tests of the JUnit Platform.
+        boolean allOnPlatform = libraries.contains("junit-jupiter-api") && !libraries.contains("testng")
+                && (!libraries.contains("junit") || libraries.contains("junit-vintage-engine"));
+        // An old Surefire gets a provider for JUnit 5 as a dependency.
+        boolean lacksPlatform = plugin.getGroupId().equals("org.apache.maven.plugins")
+                && new ComparableVersion(plugin.getVersion()).compareTo(KNOWS_JUNIT_5) < 0
+                && plugin.getDependencies().isEmpty();
+        return allOnPlatform && lacksPlatform ? RECENT_SUREFIRE : plugin.getVersion();
     }
 
     /** Returns false for the usual ways to switch an execution off. */
@@ -61,7 +84,8 @@ record TestRunner(Plugin plugin, String goal, String id) {
     }
 
     String name() {
-        return plugin.getArtifactId() + " (" + id + ")";
+        return plugin.getArtifactId() + " (" + id + (version.equals(plugin.getVersion()) ? ""
+                : "; version " + version + ", because " + plugin.getVersion() + " does not know JUnit 5") + ")";
     }
 
     /**
@@ -77,7 +101,7 @@ record TestRunner(Plugin plugin, String goal, String id) {
         String agent = AgentJar.flag(folder.resolve("probe.jar"), Probe.class) + "=" + result;
         try {
             MojoExecution execution = lifecycle.calculateExecutionPlan(
-                    session, plugin.getKey() + ":" + plugin.getVersion() + ":" + goal + "@" + id).getMojoExecutions()
+                    session, plugin.getKey() + ":" + version + ":" + goal + "@" + id).getMojoExecutions()
                     .get(0);
             FOR_PROBE.forEach((name, value) -> configure(execution, name, value));
             RESULT_FILES.forEach(name -> configure(execution, name, folder.resolve(name).toString()));
