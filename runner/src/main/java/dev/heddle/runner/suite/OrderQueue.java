@@ -2,7 +2,9 @@ package dev.heddle.runner.suite;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -18,6 +20,9 @@ final class OrderQueue {
     /** The least remaining time for which a class gets another worker, which first has to load the class. */
     private static final long WORTH_SHARING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** The time after which the progress names the class that a worker is busy with. */
+    private static final long SLOW_SECONDS = 5;
+
     private static final long POLL_MILLIS = 100;
 
     private final OrderPlan plan;
@@ -25,6 +30,8 @@ final class OrderQueue {
     private final LongSupplier clock;
     private final long startNanos;
     private final List<Entry> entries;
+    /** The times at which the unfinished work was handed out, the oldest first. */
+    private final Map<Work, Long> handedOutNanos = new LinkedHashMap<>();
 
     sealed interface Work {
         ClassRun run();
@@ -76,10 +83,27 @@ final class OrderQueue {
             wait(POLL_MILLIS);
             work = choose();
         }
+        if (work != null) {
+            handedOutNanos.put(work, clock.getAsLong());
+        }
         return work;
     }
 
+    /** Returns a line for each order or judgment that takes long, so that the user can tell which class is stuck. */
+    synchronized List<String> slowWork() {
+        List<String> lines = new ArrayList<>();
+        handedOutNanos.forEach((work, nanos) -> {
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(clock.getAsLong() - nanos);
+            if (seconds >= SLOW_SECONDS) {
+                lines.add(seconds + " s " + (work instanceof RunOrder ? "in one order of " : "in the analysis of ")
+                        + work.run().className());
+            }
+        });
+        return lines;
+    }
+
     private void finish(Work done) {
+        handedOutNanos.remove(done);
         Entry entry = entries.stream().filter(one -> one.run == done.run()).findFirst().orElseThrow();
         if (done instanceof RunOrder order) {
             entry.workers--;

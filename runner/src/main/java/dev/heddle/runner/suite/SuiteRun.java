@@ -159,7 +159,9 @@ public final class SuiteRun {
                     break;
                 }
             }
-            listener.progress(SuiteProgress.of(runs, options.plan(), queue.nanosLeft()).line());
+            List<String> progress = new ArrayList<>(queue.slowWork());
+            progress.add(0, SuiteProgress.of(runs, options.plan(), queue.nanosLeft()).line());
+            listener.progress(String.join("\n", progress));
         }
         return runs.stream().filter(latest::containsKey).flatMap(run -> latest.get(run).verdicts().stream()).toList();
     }

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -303,6 +304,21 @@ class WholeBuildTest {
         Path second = new SuiteResults(8, new Share(2, 2), List.of()).write(folder);
 
         assertThrows(UsageException.class, () -> SuiteResults.merge(List.of(first, second), true));
+    }
+
+    @Test
+    void theProgressNamesAClassThatIsStuck() throws InterruptedException {
+        AtomicLong nanos = new AtomicLong();
+        ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "Mixed"),
+                new FailureFiles(options(UNTIMED, KnownFlaky.NONE), notes::add), null, () -> false);
+        OrderQueue queue = new OrderQueue(List.of(run), UNTIMED, () -> false, nanos::get);
+
+        OrderQueue.Work first = queue.next(null);
+        assertEquals(List.of(), queue.slowWork());
+        nanos.set(TimeUnit.SECONDS.toNanos(45));
+        assertEquals(List.of("45 s in one order of " + PACKAGE + "Mixed"), queue.slowWork());
+        queue.next(first);
+        assertEquals(List.of(), queue.slowWork());
     }
 
     @Test
