@@ -14,6 +14,8 @@ public final class TestLog implements RunListener, AutoCloseable {
 
     private final String test;
     private final StatusDisplay status;
+    /** The shutdown hook that tells why a test has no result. */
+    private final Thread onShutdown;
 
     /**
      * @param test the name that precedes each line of the status
@@ -23,6 +25,8 @@ public final class TestLog implements RunListener, AutoCloseable {
         this.test = test;
         status = new StatusLog(line -> print(test + ": " + line), StatusLog.DELAY, StatusLog.INTERVAL);
         status.begins(work);
+        onShutdown = new Thread(() -> print(test + ": interrupted, so there is no result; run it again"));
+        Runtime.getRuntime().addShutdownHook(onShutdown);
     }
 
     /** Prints a note. */
@@ -56,5 +60,10 @@ public final class TestLog implements RunListener, AutoCloseable {
     @Override
     public void close() {
         status.close();
+        try {
+            Runtime.getRuntime().removeShutdownHook(onShutdown);
+        } catch (IllegalStateException shuttingDown) {
+            // The hook is running already.
+        }
     }
 }
