@@ -1,5 +1,6 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.fuzz.EarlierResults;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.RunDirectory;
 import dev.heddle.harness.fuzz.WholeFile;
@@ -13,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The files of one run. If its folder cannot be written any more, the system's temporary folder is used; if that fails
@@ -60,6 +62,20 @@ public final class RunFiles {
         } catch (IOException e) {
             throw new UsageException("cannot write to '" + out + "' (" + FileErrors.in(Path.of(out), e)
                     + "); name another folder with --out DIR", e);
+        }
+    }
+
+    /**
+     * Deletes the {@link EarlierResults} with certain names from a folder.
+     *
+     * @throws UsageException if that fails
+     */
+    public static void deleteEarlier(Path folder, Predicate<String> names) {
+        try {
+            EarlierResults.delete(folder, names);
+        } catch (IOException e) {
+            throw new UsageException("cannot delete the results of an earlier run in " + folder + ": "
+                    + FileErrors.words(e) + "; delete them yourself", e);
         }
     }
 

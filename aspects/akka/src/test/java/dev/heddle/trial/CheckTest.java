@@ -68,6 +68,16 @@ class CheckTest {
     }
 
     @Test
+    void leavesNoPageOfAnEarlierSearch() throws IOException {
+        Path folder = Path.of("target", "heddle", CheckTest.class.getName() + ".leavesNoPageOfAnEarlierSearch");
+        Path page = Files.writeString(Files.createDirectories(folder).resolve("campaign.html"), "no violation");
+
+        assertThrows(UsageException.class, () -> Heddle.check(() -> full().clients(0)));
+
+        assertFalse(Files.exists(page));
+    }
+
+    @Test
     void reportsAFindWhenTheTimeForMinimizingIsUp() {
         String message = assertThrows(AssertionError.class, () -> Heddle.settings().minimizeTime("1ms").check(() -> {
             var glass = node("glass", n -> new Glass(true, false));

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A test suite in the format that CI systems read.
@@ -40,15 +43,28 @@ public record TestReport(String name, List<Case> cases) {
         return cases.stream().filter(c -> c.status() == Status.ERROR).map(Case::message).toList();
     }
 
+    /** Returns the names of the files that the reports with these names have. */
+    public static Set<String> fileNames(List<String> names) {
+        return names.stream().flatMap(name -> Stream.of(xmlFile(name), markdownFile(name))).collect(Collectors.toSet());
+    }
+
+    private static String xmlFile(String name) {
+        return "TEST-" + name + ".xml";
+    }
+
+    private static String markdownFile(String name) {
+        return name + ".md";
+    }
+
     /** Writes {@code TEST-<name>.xml} and {@code <name>.md}. */
     public void write(Path folder) throws IOException {
         writeXml(folder);
-        WholeFile.write(folder.resolve(name + ".md"), markdown());
+        WholeFile.write(folder.resolve(markdownFile(name)), markdown());
     }
 
     /** Writes {@code TEST-<name>.xml}, in the format of Surefire's reports. */
     public void writeXml(Path folder) throws IOException {
-        WholeFile.write(Files.createDirectories(folder).resolve("TEST-" + name + ".xml"), xml());
+        WholeFile.write(Files.createDirectories(folder).resolve(xmlFile(name)), xml());
     }
 
     public String xml() {

@@ -17,6 +17,8 @@ record FuzzCase(CheckSettings check, ScenarioName scenario, LoadedScenario loade
         Verdict verdict) implements Runnable {
     @Override
     public void run() {
+        // The schedules stay, because a search with another seed may not find them again.
+        RunFiles.deleteEarlier(folder(), name -> name.endsWith(".html"));
         try (TestLog log = new TestLog(verdict.method(), "loading the scenario")) {
             verdict.announce("", loaded.judge(source -> search(source, log)));
         }

@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
  * The folder with the results and the summary of a build of Gradle or sbt.
  *
  * <p>These tools may divide the classes among several JVMs, none of which knows when the build begins or ends. So each
- * JVM replaces only the verdicts of its own classes, and writes the summary of all.
+ * JVM replaces only the verdicts of its own classes, and writes the summary of all. The task of the build deletes the
+ * files of the earlier run before it starts a JVM.
  */
 record BuildFolder(Path path) {
     private interface Change {
@@ -62,7 +63,7 @@ record BuildFolder(Path path) {
                 new SuiteResults(share, all).write(path);
                 SuiteReports reports = new SuiteReports(all, path);
                 reports.writeMarkdown(false);
-                return "all results: " + reports.writePage();
+                return reports.summary() + "; all results: " + reports.writePage();
             }));
         } catch (UsageException e) {
             TestLog.print("the summary is not written: " + e.getMessage());

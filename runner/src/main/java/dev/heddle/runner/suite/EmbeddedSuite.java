@@ -120,7 +120,7 @@ public final class EmbeddedSuite {
             Map<Class<?>, List<String>> classes, Settings settings, BiConsumer<Class<?>, List<TestVerdict>> receiver) {
         Map<String, Class<?>> own = new TreeMap<>();
         classes.keySet().stream().filter(settings::isInShare).forEach(type -> own.put(type.getName(), type));
-        boolean saves = !classes.isEmpty() && settings.get("schedule").isEmpty();
+        boolean saves = !classes.isEmpty();
         BuildFolder folder = BuildFolder.present();
         if (saves) {
             folder.begin(settings.share(), own.keySet());

@@ -5,6 +5,7 @@ import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.report.page.SuitePage;
+import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.suite.TestVerdict.Kind;
 import java.io.File;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 public record SuiteReports(List<TestVerdict> verdicts, Path out) {
     /** The file name of the summary page. */
     static final String SUMMARY = "index.html";
+    private static final String MARKDOWN = "summary.md";
 
     /** The number of tests that the Markdown explains. The comment of a pull request has a limited size. */
     private static final int MAX_EXPLAINED = 20;
@@ -73,6 +75,11 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
                         + " ran in a second order, so a race there was not looked for; give the run more time");
     }
 
+    /** Deletes the page and the Markdown of an earlier run. */
+    public static void deleteSummary(Path out) {
+        RunFiles.deleteEarlier(out, List.of(SUMMARY, MARKDOWN)::contains);
+    }
+
     /** Writes the summary for a pull request, and returns its file. */
     public Path writeMarkdown(boolean interrupted) throws IOException {
         StringBuilder text = new StringBuilder("### Heddle: " + summary() + "\n");
@@ -92,7 +99,7 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
         if (interrupted) {
             text.append("\n**not covered**: the run was interrupted\n");
         }
-        return WholeFile.write(Files.createDirectories(out).resolve("summary.md"), text.toString());
+        return WholeFile.write(Files.createDirectories(out).resolve(MARKDOWN), text.toString());
     }
 
     private long count(Kind outcome) {

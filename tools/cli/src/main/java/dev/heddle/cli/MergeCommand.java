@@ -35,6 +35,7 @@ final class MergeCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        SuiteReports.deleteSummary(Path.of(out));
         List<Path> files = files(PartFile::isName);
         List<Path> ofTests = files(SuiteResults::isName);
         if (!files.isEmpty() && !ofTests.isEmpty()) {

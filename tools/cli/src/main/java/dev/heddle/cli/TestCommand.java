@@ -10,6 +10,7 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
+import dev.heddle.report.junit.TestReport;
 import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
@@ -106,21 +107,22 @@ final class TestCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        RunFiles.requireWritable(out.toString());
+        SuiteReports.deleteSummary(out);
+        Share part = share == null ? Share.WHOLE : Share.parse(share);
+        if (schedule == null) {
+            RunFiles.deleteEarlier(out, SuiteResults.file(out, part).getFileName().toString()::equals);
+        }
         List<Path> paths = classPath.paths();
         if (paths.isEmpty()) {
             throw new UsageException("missing --classpath; name the folders and jars of the tests and their libraries");
         }
-        RunFiles.requireWritable(out.toString());
-        Share part = share == null ? Share.WHOLE : Share.parse(share);
         SuiteOptions options = options(paths);
-        if (schedule == null) {
-            // If this run does not end, the result of an earlier run must not stand for it.
-            SuiteResults.file(out, part).toFile().delete();
-        }
         List<TestSelection> all = schedule != null ? List.of(SuiteOptions.subject(options.kept().get(0)))
                 : selected != null ? TestDiscovery.read(selected) : discover(paths);
         List<String> names = all.stream().map(TestSelection::className).toList();
         List<String> own = part.select(names);
+        RunFiles.deleteEarlier(reports == null ? out : reports, TestReport.fileNames(own)::contains);
         List<TestSelection> classes = all.stream().filter(type -> own.contains(type.className())).toList();
         List<TestVerdict> verdicts = new SuiteRun(
                 options, new TerminalListener(output(), status(), find -> {}), environment().control())

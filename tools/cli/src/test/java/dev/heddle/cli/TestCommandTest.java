@@ -67,6 +67,27 @@ class TestCommandTest {
     }
 
     @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "soon")
+    void aRunThatDoesNotEndLeavesNoEarlierResult() throws IOException {
+        for (String name : List.of("summary.md", "index.html", "tests-1-of-1.txt", "notes.md",
+                "TEST-dev.heddle.cases.OwnFutures.xml")) {
+            Files.writeString(out.resolve(name), "an earlier run");
+        }
+
+        test("OwnFutures");
+
+        assertEquals(List.of("notes.md"), List.of(out.toFile().list()));
+    }
+
+    @Test
+    void aMergeThatFailsLeavesNoEarlierSummary() throws IOException {
+        Files.writeString(out.resolve("summary.md"), "an earlier run");
+
+        assertEquals(ExitCode.USAGE, CliRun.distribution("merge", out.toString(), "--out", out.toString()).exit());
+        assertEquals(List.of(), List.of(out.toFile().list()));
+    }
+
+    @Test
     void theFixedOrderPasses() {
         CliRun run = test("dev.heddle.cases.Own*Futures", "--executions", "1");
         assertEquals(ExitCode.OK, run.exit(), run.err());

@@ -1,6 +1,7 @@
 package dev.heddle.maven;
 
 import dev.heddle.harness.fuzz.Durations;
+import dev.heddle.harness.fuzz.EarlierResults;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.probe.TestLaunch;
@@ -90,6 +91,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
 
     @Override
     final void run() throws IOException, MojoExecutionException, MojoFailureException {
+        deleteEarlierResults();
         // Plugins such as JaCoCo's set their properties in the copy of the project that has compiled the tests.
         project().getExecutionProject().getProperties().forEach(project().getProperties()::put);
         List<ResultJson> results = new ArrayList<>();
@@ -116,6 +118,23 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             results.forEach(result -> failureOf(result).ifPresent(failure -> results().defer(project(), failure)));
         }
         end(false);
+    }
+
+    /** Deletes the summaries of this module and of the whole build. Saved schedules are in subfolders, and stay. */
+    private void deleteEarlierResults() throws IOException {
+        EarlierResults.delete(summaryFolder(), any -> true);
+        Path out = base().resolve(out());
+        try (Stream<Path> folders = Files.isDirectory(out) ? Files.list(out) : Stream.of()) {
+            for (Path folder : folders.toList()) {
+                if (folder.getFileName().toString().matches(goalName() + "(-\\d+)?")) {
+                    EarlierResults.delete(folder, any -> true);
+                }
+            }
+        }
+    }
+
+    private Path summaryFolder() {
+        return Path.of(session().getExecutionRootDirectory(), "target", "heddle", goalName() + "-summary");
     }
 
     /** Returns the index of the execution in whose folder the schedule was saved, or else 0. */
@@ -263,8 +282,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                     + " above, or leave the goal out with -Dheddle.skip");
         }
         if (modules().size() > 1 && schedule == null && !results().files().isEmpty()) {
-            Path folder = Path.of(session().getExecutionRootDirectory(), "target", "heddle", goalName() + "-summary");
-            ResultJson all = heddle(new Options("merge", "--partial").put("--out", folder)
+            ResultJson all = heddle(new Options("merge", "--partial").put("--out", summaryFolder())
                     .add(results().files().stream().map(Path::toString).toList()));
             getLog().info("all modules: " + all.text("message") + "; as Markdown in " + all.text("markdown"));
             results().failDeferred(session().getResult(), project());

@@ -126,6 +126,7 @@ final class FuzzMojo extends HeddleMojo {
                     + "com.example.MyScenario</scenario></scenarios> in the plugin's configuration, or with"
                     + " -Dheddle.scenarios=com.example.MyScenario");
         }
+        deleteReports(scenarios);
         String seedOfAll = FRESH.equals(seed) ? String.valueOf(new Random().nextInt(FRESH_SEEDS)) : seed;
         List<String> violations = new ArrayList<>();
         Set<String> errors = new LinkedHashSet<>();

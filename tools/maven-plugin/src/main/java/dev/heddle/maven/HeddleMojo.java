@@ -1,5 +1,6 @@
 package dev.heddle.maven;
 
+import dev.heddle.harness.fuzz.EarlierResults;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.probe.TestLaunch;
 import dev.heddle.report.junit.TestReport;
@@ -230,6 +231,11 @@ abstract class HeddleMojo extends AbstractMojo {
 
     final Path corpus() {
         return relative(corpus.toPath());
+    }
+
+    /** Deletes the reports with these names that an earlier run has written. */
+    final void deleteReports(List<String> names) throws IOException {
+        EarlierResults.delete(reports(), TestReport.fileNames(names)::contains);
     }
 
     /** Writes a report, and logs it except for errors, which the caller throws. Returns a line for each failure. */

@@ -20,6 +20,8 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 @Mojo(name = "replay", defaultPhase = LifecyclePhase.PROCESS_TEST_CLASSES,
         requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 final class ReplayMojo extends HeddleMojo {
+    private static final String REPORT = "heddle.replay";
+
     /** The schedules to replay instead of the corpus. */
     @Parameter(property = "heddle.schedules")
     private List<String> schedules;
@@ -29,6 +31,7 @@ final class ReplayMojo extends HeddleMojo {
 
     @Override
     void run() throws IOException, MojoExecutionException, MojoFailureException {
+        deleteReports(List.of(REPORT));
         List<String> files = schedules == null || schedules.isEmpty() ? corpusSchedules() : schedules;
         if (files.isEmpty()) {
             getLog().info("there are no schedules in " + corpus());
@@ -40,7 +43,7 @@ final class ReplayMojo extends HeddleMojo {
             Case judged = result.testCase(result.text("schedule"));
             cases.add(judged.status() == Status.FAILED ? withPage(judged) : judged);
         }
-        TestReport report = new TestReport("heddle.replay", cases);
+        TestReport report = new TestReport(REPORT, cases);
         List<String> violations = report(report);
         requireNoErrors(report.errors());
         requireNoViolations(violations);

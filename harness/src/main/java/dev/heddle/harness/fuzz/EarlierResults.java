@@ -1,0 +1,27 @@
+package dev.heddle.harness.fuzz;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.function.Predicate;
+
+/** The results of an earlier run. A new run deletes them first, so that they cannot stand for it if it is killed. */
+public final class EarlierResults {
+    private EarlierResults() {}
+
+    /** Deletes the regular files with certain names from a folder, which need not exist. Subfolders stay. */
+    public static void delete(Path folder, Predicate<String> names) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                if (names.test(file.getFileName().toString()) && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+}
