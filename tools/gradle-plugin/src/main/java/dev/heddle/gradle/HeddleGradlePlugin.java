@@ -19,6 +19,8 @@ import org.gradle.testing.jacoco.plugins.JacocoTaskExtension;
 
 /** The plugin {@code dev.heddle}. Its task {@code heddleTest} runs the tests of the task {@code test} in Heddle. */
 public final class HeddleGradlePlugin implements Plugin<Project> {
+    static final String TASK = "heddleTest";
+
     private static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.heddle.gradle.versions");
     private static final int OLDEST_JAVA = 17;
 
@@ -28,7 +30,9 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
     @Override
     public void apply(Project project) {
         project.getPluginManager().withPlugin("java", java -> {
-            TaskProvider<Test> heddleTest = project.getTasks().register("heddleTest", Test.class, task -> {
+            WholeBuild build = WholeBuild.in(project.getRootProject().getTasks());
+            TaskProvider<Test> heddleTest = project.getTasks().register(TASK, Test.class, task -> {
+                build.enclose(task);
                 task.setGroup("verification");
                 task.setDescription("Runs the tests in many orders, and explains those that are flaky.");
             });
@@ -50,6 +54,7 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
         task.getOutputs().upToDateWhen(any -> false);
         prepareJvm(task);
         showStories(task.getTestLogging());
+        task.addTestListener(new SuiteFailures());
     }
 
     /** Appends only the libraries that a class path lacks, so that the tests see only the project's own versions. */

@@ -1,0 +1,68 @@
+package dev.heddle.gradle;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.gradle.api.Action;
+import org.gradle.api.GradleException;
+import org.gradle.api.Task;
+import org.gradle.api.tasks.TaskContainer;
+import org.gradle.api.tasks.TaskProvider;
+import org.gradle.api.tasks.testing.Test;
+
+/**
+ * The two tasks of the root project that run before and after the tasks {@code heddleTest} of all projects. They cannot
+ * be actions of {@code heddleTest}, because Gradle skips that task in a project without tests.
+ */
+record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
+    /** Returns the tasks, and registers them if no other project has. */
+    static WholeBuild in(TaskContainer ofRoot) {
+        return new WholeBuild(task(ofRoot, "heddleTestStart", WholeBuild::deleteEarlierResults),
+                task(ofRoot, "heddleTestEnd", WholeBuild::requireResults));
+    }
+
+    void enclose(Test heddleTest) {
+        heddleTest.dependsOn(start).finalizedBy(end);
+    }
+
+    /** @param action gets the result folders of the projects whose tests this build runs */
+    private static TaskProvider<Task> task(TaskContainer tasks, String name, Action<List<File>> action) {
+        return tasks.getNames().contains(name) ? tasks.named(name) : tasks.register(name, task -> {
+            List<File> folders = new ArrayList<>();
+            task.getProject().getGradle().getTaskGraph().whenReady(graph -> {
+                for (Task other : graph.getAllTasks()) {
+                    if (other instanceof Test test && test.getName().equals(HeddleGradlePlugin.TASK)) {
+                        folders.add(new File(test.getWorkingDir(), "build/heddle/test"));
+                    }
+                }
+            });
+            task.doLast(running -> action.execute(folders));
+        });
+    }
+
+    private static void deleteEarlierResults(List<File> folders) {
+        for (File file : results(folders)) {
+            try {
+                Files.delete(file.toPath());
+            } catch (IOException e) {
+                throw new GradleException("cannot delete " + file + ", a result of an earlier run", e);
+            }
+        }
+    }
+
+    private static void requireResults(List<File> folders) {
+        if (results(folders).isEmpty()) {
+            throw new GradleException(
+                    "no test ran in Heddle; see the errors above, or run heddleTest in a project that has tests");
+        }
+    }
+
+    /** Returns the files of the summaries. Saved schedules are in subfolders. */
+    private static List<File> results(List<File> folders) {
+        return folders.stream().distinct().map(folder -> folder.listFiles(File::isFile)).filter(Objects::nonNull)
+                .flatMap(files -> List.of(files).stream()).toList();
+    }
+}
