@@ -1,0 +1,106 @@
+# The builds beside the table: the guides to Gradle and sbt, and projects that Heddle must leave as they are.
+
+printed_replay() { grep -o -m 1 "HEDDLE_SCHEDULE=.*${1:-}.*" "$log"; }
+
+# Prints the jars of a class path, except Heddle's own and sbt's test interface, which has only one release.
+libraries() { tr : '\n' | grep '\.jar$' | grep -v '/dev/heddle/\|/test-interface-1.0.jar' | sed 's|.*/||' | sort; }
+
+check_maven_logging() {
+    local heddle="<groupId>dev.heddle</groupId><artifactId>heddle-akka</artifactId><version>$version</version>"
+    cp -R "$here/logging/." .
+    with_release < "$here/logging/pom.xml" > pom.xml
+    expect 0 'mvn -B -ntp test' 'Tests: succeeded 1, failed 0'
+    write_class_path without
+    # Of two versions at the same depth, Maven takes the first.
+    sed -i "s|<!-- Heddle -->|<dependency>$heddle<scope>test</scope></dependency>|" pom.xml
+    expect 0 'mvn -B -ntp test' 'Tests: succeeded 1, failed 0'
+    write_class_path with
+    expect_same_libraries
+    expect 0 "mvn -B -ntp $goal:test -Dheddle.executions=5" '1 test, 5 orders each: 1 passed'
+}
+
+check_sbt_logging() {
+    local test="sbt test 'export Test/fullClasspath'"
+    cp -R "$here/logging/"{build.sbt,src} .
+    mkdir project
+    cp "$here/build.properties" project
+    expect 0 "$test" 'Tests: succeeded 1, failed 0'
+    tail -n 1 "$log" > without
+    add_sbt_plugin
+    snippet scala.md scala 2 >> build.sbt
+    expect 0 "$test" 'Tests: succeeded 1, failed 0'
+    tail -n 1 "$log" > with
+    expect_same_libraries
+    expect 0 "sbt 'heddleTest -- -Dheddle.executions=5'" '1 test, 5 orders each: 1 passed'
+}
+
+expect_same_libraries() {
+    libraries < without > libraries-without
+    libraries < with > libraries-with
+    expect 0 'grep heddle-akka with && grep logback-classic-1.2.11 without && diff libraries-without libraries-with'
+}
+
+check_old_surefire() {
+    cp -R "$here/old-surefire/." .
+    with_release < "$here/old-surefire/pom.xml" > pom.xml
+    expect 0 "mvn -B -ntp $goal:test -Dgroup=org.junit.jupiter -Dlibrary=junit-jupiter -Drelease=5.10.2" '1 passed'
+    sed -i /jupiter/d src/test/java/WritesTest.java
+    expect 1 "mvn -B -ntp $goal:test -Dgroup=junit -Dlibrary=junit -Drelease=3.8.2" 'WritesTest.* cannot be run'
+    expect 1 'test -e written-for-real'
+}
+
+# Each goal deletes its earlier results, even if its JVM does not start.
+check_maven_reports() {
+    local broken='-Dheddle.jvmArguments=-Xunknown' reports=target/heddle-reports
+    maven_project
+    arrange pass
+    mkdir -p $reports target/heddle/test{,-2,-summary}
+    touch $reports/{TEST-{Shop,heddle.replay}.xml,{Shop,heddle.replay}.md} target/heddle/test{,-2,-summary}/summary.md
+    expect 1 "mvn -B -ntp $goal:test $broken" 'Unrecognized option'
+    expect 1 "mvn -B -ntp $goal:replay $goal:fuzz -Dheddle.scenarios=Shop $broken" 'Unrecognized option'
+    expect 1 "find $reports target/heddle -type f | grep ."
+}
+
+check_gradle_guide() {
+    cp -R "$here/guides/gradle/." .
+    snippet gradle.md kotlin 1 | cat - "$here/guides/gradle/settings.gradle" > settings.gradle
+    for file in */build.gradle*; do
+        snippet gradle.md kotlin 2 | cat - "$here/guides/gradle/$file" > "$file"
+    done
+    mkdir empty
+    snippet gradle.md kotlin 2 > empty/build.gradle
+    printf 'org.gradle.%s\n' configuration-cache=true warning.mode=fail > gradle.properties
+
+    expect 1 'gradle :jupiter:heddleTest' 'flaky: GreetingTest#races' 'It passes if' '2 tests completed, 1 failed'
+    expect 1 'gradle :vintage:heddleTest' 'flaky: VisitsTest#races' 'It passes if' '1 test completed, 1 failed'
+    expect 1 "$(printed_replay)" 'fails in its saved schedule'
+    local once='gradle :empty:heddleTest :vintage:heddleTest -Dheddle.executions=1'
+    expect 0 "$once" '1 test, in the fixed order: 1 passed'
+    expect 0 "$once" '1 test, in the fixed order: 1 passed' 'Reusing configuration cache'
+    expect 1 'gradle :empty:heddleTest' 'no test ran in Heddle'
+    expect 1 "HEDDLE_SEED=x $once" 'heddle.seed must be a number'
+    expect 1 "$once -Pjunit=4.11" 'Unsupported version of junit'
+    expect 1 'gradle :vintage:heddleTest -Dheddle.executons=1' 'did you mean -Dheddle.executions'
+    expect 1 'gradle :vintage:heddleTest --tests VisitsTest.unknown' 'No tests found'
+    expect 0 "gradle :jupiter:test --tests '*.hasTheSettings'"
+}
+
+check_sbt_guide() {
+    cp -R "$here/guides/sbt/." .
+    add_sbt_plugin
+    expect 1 'sbt heddleTest' 'flaky: GreetingSuite#races' 'It passes if' 'passed: GreetingSuite#has the settings'
+    expect 1 "$(printed_replay GreetingSuite)" 'fails in its saved schedule'
+    expect 0 "sbt 'heddleTest GreetingSuite -- \"has the settings\"'" '1 test, .*: 1 passed'
+    expect 1 "sbt 'heddleTest GreetingSuite -- unknown'" 'no test was checked'
+    expect 1 "sbt 'heddleTest UnknownSuite'" 'no test ran in Heddle'
+
+    snippet scala.md scala 2 >> build.sbt
+    snippet scala.md scala 3 > src/test/scala/ShopSuite.scala
+    expect 1 "sbt 'testOnly ShopSuite'" 'nothing-oversold violated by warehouse'
+}
+
+check_sbt_example() {
+    cp -R "$root/examples/scala-orders/." .
+    with_release < "$root/examples/scala-orders/build.sbt" > build.sbt
+    expect 0 'sbt +test' 'Passed: Total'
+}
