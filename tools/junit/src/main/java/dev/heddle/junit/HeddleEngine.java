@@ -4,6 +4,7 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.TestVerdict;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -55,6 +56,11 @@ public final class HeddleEngine implements TestEngine {
         return Boolean.getBoolean("heddle.test");
     }
 
+    /** Returns true for a class that runs as a part of its outer class. */
+    static boolean isInner(Class<?> type) {
+        return type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
+    }
+
     private static boolean isClaimed(TestDescriptor test) {
         // Some runners of JUnit 4 name no method, or no source at all.
         TestSource source = test.getSource().orElse(null);
@@ -93,7 +99,7 @@ public final class HeddleEngine implements TestEngine {
             request.getSelectorsByType(ClassSelector.class)
                     .forEach(type -> selected.put(type.getJavaClass(), List.of()));
             selected.forEach((type, tests) -> {
-                if (!SimulatedExtension.isInner(type) && EmbeddedSuite.hasTests(type)) {
+                if (!isInner(type) && EmbeddedSuite.hasTests(type)) {
                     CLAIMED.add(type.getName());
                     root.addChild(new OfClass(id.append("class", type.getName()), type, tests));
                 }

@@ -6,7 +6,6 @@ import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.OrderPlan;
 import dev.heddle.runner.suite.TestVerdict;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,15 +40,10 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
         interceptTestMethod(invocation, method, context);
     }
 
-    /** Returns true for a class that runs as a part of its outer class. */
-    static boolean isInner(Class<?> type) {
-        return type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
-    }
-
     private static void announce(ExtensionContext context) {
         Class<?> type = context.getRequiredTestClass();
         String name = context.getRequiredTestMethod().getName();
-        while (isInner(type)) {
+        while (HeddleEngine.isInner(type)) {
             name = type.getSimpleName() + "." + name;
             type = type.getEnclosingClass();
         }

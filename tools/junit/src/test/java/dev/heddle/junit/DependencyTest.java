@@ -2,6 +2,7 @@ package dev.heddle.junit;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
@@ -15,6 +16,15 @@ class DependencyTest {
                 "dev.heddle.junit..", "dev.heddle.harness..", "dev.heddle.minimizer..",
                 "dev.heddle.runner..", "dev.heddle.loading..", "dev.heddle.api..", "org.junit..",
                 "org.opentest4j..", "sbt.testing..", "org.slf4j..", "java.."))
+                .check(new ClassFileImporter().importPath(Path.of("target/classes")));
+    }
+
+    /** A project of JUnit 4 or Scala does not have Jupiter, and Heddle does not bring it. */
+    @Test
+    void onlyTheAnnotationsOfJupiterNeedIt() {
+        String extensions = "dev\\.heddle\\.junit\\.(Heddle|Simulated)Extension.*";
+        noClasses().that().areNotAnnotations().and().haveNameNotMatching(extensions)
+                .should().dependOnClassesThat().haveNameMatching(extensions + "|org\\.junit\\.jupiter\\..*")
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));
     }
 }
