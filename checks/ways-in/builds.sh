@@ -51,13 +51,13 @@ check_old_surefire() {
 
 # Each goal deletes its earlier results, even if its JVM does not start.
 check_maven_reports() {
-    local broken='-Dheddle.jvmArguments=-Xunknown' reports=target/heddle-reports
+    local broken='-Dheddle.jvmArguments=-Xmx1k' reports=target/heddle-reports
     maven_project
     arrange pass
     mkdir -p $reports target/heddle/test{,-2,-summary}
     touch $reports/{TEST-{Shop,heddle.replay}.xml,{Shop,heddle.replay}.md} target/heddle/test{,-2,-summary}/summary.md
-    expect 1 "mvn -B -ntp $goal:test $broken" 'Unrecognized option'
-    expect 1 "mvn -B -ntp $goal:replay $goal:fuzz -Dheddle.scenarios=Shop $broken" 'Unrecognized option'
+    expect 1 "mvn -B -ntp $goal:test $broken" 'Too small maximum heap'
+    expect 1 "mvn -B -ntp $goal:replay $goal:fuzz -Dheddle.scenarios=Shop $broken" 'Too small maximum heap'
     expect 1 "find $reports target/heddle -type f | grep ."
 }
 
