@@ -68,7 +68,7 @@ check_gradle_guide() {
         snippet gradle.md kotlin 2 | cat - "$here/guides/gradle/$file" > "$file"
     done
     mkdir empty
-    snippet gradle.md kotlin 2 > empty/build.gradle
+    { snippet gradle.md kotlin 2; echo 'repositories { mavenCentral() }'; } > empty/build.gradle
     printf 'org.gradle.%s\n' configuration-cache=true warning.mode=fail > gradle.properties
 
     expect 1 'gradle :jupiter:heddleTest' 'flaky: GreetingTest#races' 'It passes if' '2 tests completed, 1 failed'
