@@ -11,6 +11,8 @@ inputs:
     description: The seed of the orders.
   shard:
     description: The part of the test classes to run, such as 2/8.
+  accept-unsupported:
+    description: If true, tests that Heddle cannot run do not fail the job.
   merge:
     description: If true, runs no tests, and sums up the results of all shards.
     default: "false"
@@ -59,6 +61,7 @@ runs:
         INPUT_TIME: ${{ inputs.time }}
         INPUT_SEED: ${{ inputs.seed }}
         INPUT_SHARD: ${{ inputs.shard }}
+        INPUT_ACCEPT_UNSUPPORTED: ${{ inputs.accept-unsupported }}
         INPUT_COMMAND: ${{ inputs.command }}
 
     # Saved in a step of its own, because actions/cache saves nothing if a test is flaky.

@@ -3,6 +3,7 @@ package dev.heddle.api;
 import dev.heddle.api.internal.AcknowledgedCommands;
 import dev.heddle.api.internal.Availability;
 import dev.heddle.api.internal.DefinedProperty;
+import dev.heddle.api.internal.KeptAnswer;
 import dev.heddle.api.internal.ModelProperty;
 import dev.heddle.api.internal.ModelSpec;
 import dev.heddle.invariants.GeneralInvariants;
@@ -22,7 +23,6 @@ import java.util.function.Predicate;
  * failure with an exception.
  */
 public interface Property {
-
     /**
      * Returns {@code no-progress}: every command of a client is answered. It is checked in executions without faults.
      * An error counts as an answer, but if all answers are errors, the search reports the property as not checked.
@@ -70,7 +70,7 @@ public interface Property {
      */
     static Property staysAvailable(Duration within, Predicate<Object> serves) {
         return DefinedProperty.within(within.multipliedBy(2), scenario -> new Availability(scenario, within,
-                answer -> serves.test(scenario.clientCommands().answer(answer.text()))));
+                answer -> serves.test(KeptAnswer.in(answer.reply()))));
     }
 
     /**
@@ -142,7 +142,6 @@ public interface Property {
      * answers as the texts that schedules show.
      */
     interface Linearizable extends Property {
-
         /**
          * Declares the answers that are not the result of their command. The model does not get them.
          *

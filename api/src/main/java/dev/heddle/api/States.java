@@ -10,7 +10,6 @@ import java.util.concurrent.Callable;
  * a node that is down ends the evaluation of the property, and so does not return.
  */
 public interface States {
-
     /** Returns the state of a node that is an actor: the actor, or the value that its {@code state} method reads. */
     <S> S of(NodeSpec<S> node);
 
@@ -36,7 +35,12 @@ public interface States {
      */
     <T> List<T> all(Class<T> type);
 
-    /** Returns the answers of a type that clients have received so far, the oldest first. */
+    /**
+     * Returns the answers of a type that clients have received so far, the oldest first. They are the objects that the
+     * application gave. An answer that it has changed since, or that has another class path, is copied; the search ends
+     * if that is impossible. A property that never finds such an answer has checked nothing, unless it tests the list
+     * with {@code isEmpty}.
+     */
     <T> List<T> answers(Class<T> type);
 
     /**

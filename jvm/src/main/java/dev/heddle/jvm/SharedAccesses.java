@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -180,11 +181,17 @@ final class SharedAccesses {
                     && areUnlocked(waiting, access) && conflict(thread, waiting, access) && other.nextAccess == waiting
                     && reported.add(List.of(other.preemptedAtStep, place, access.action()))) {
                 SimulatedJvm.runOutside(() -> jvm.races().report(new DataRace(thread.process.node().name(),
-                        access.subject() + unsafe.origin(access.target()).map(" (created at %s)"::formatted).orElse(""),
+                        memory(access),
                         waiting.isHarmful() && access.isHarmful(),
                         List.of(Frames.side(other, waiting.action()), Frames.side(thread, access.action())))));
             }
         }
+    }
+
+    private DataRace.Memory memory(Access access) {
+        Optional<String> origin = unsafe.origin(access.target());
+        return new DataRace.Memory(access.subject() + origin.map(" (created at %s)"::formatted).orElse(""),
+                access instanceof Access.OfField field ? field.shortName() : origin.orElse(""));
     }
 
     /** Returns false if the lock of a synchronized wrapper keeps two accesses apart. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,6 @@ import java.util.function.Supplier;
 
 /** The threads of one incarnation of a node, or the {@linkplain SimulatedJvm#background background}. */
 public final class SimulatedProcess {
-
     /** The virtual time within which a missing peer has to appear; see {@link #expectPeer}. */
     private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(30);
     final SimulatedJvm jvm;
@@ -42,7 +42,7 @@ public final class SimulatedProcess {
     private Consumer<UncontrolledBehavior> onDenial = denial -> {};
     Consumer<Throwable> onCatch;
     Runnable onThreadEnd = () -> {};
-    private final Map<String, Runnable> peerChecks = new LinkedHashMap<>();
+    private final Map<String, PeerCheck> peerChecks = new LinkedHashMap<>();
     private final Node node;
     private final int incarnation;
     private final Workers workers = new Workers(this, "main");
@@ -211,15 +211,23 @@ public final class SimulatedProcess {
                     denied(behavior);
                 }
             };
-            peerChecks.put(action, check);
+            peerChecks.put(action, new PeerCheck(appeared, check));
             jvm.port.arm(new EnvironmentTimer(node, "peer-check", jvm.port.nowNanos() + PEER_NANOS, check));
         }
     }
 
     /** Denies the attempts to reach {@linkplain #expectPeer peers} that are still missing, without waiting longer. */
     public void denyMissingPeers() {
-        peerChecks.values().forEach(Runnable::run);
+        peerChecks.values().forEach(peer -> peer.denial.run());
     }
+
+    /** Returns the first {@linkplain #expectPeer attempt} to reach a peer that is still missing. */
+    public Optional<String> missingPeer() {
+        return peerChecks.keySet().stream().filter(action -> !peerChecks.get(action).appeared.getAsBoolean())
+                .findFirst();
+    }
+
+    private record PeerCheck(BooleanSupplier appeared, Runnable denial) {}
 
     /**
      * Makes {@link System#exit} pass its status to a handler and end the calling code. Without a handler, the call is

@@ -208,7 +208,8 @@ public final class SimulatedThread {
         SimulatedJvm.runOutside(() -> {
             DataRace.Side side = Frames.side(this, action);
             if (!side.stack().isEmpty()) {
-                process.jvm.races().report(new DataRace(process.node().name(), subject, true, List.of(side)));
+                process.jvm.races().report(
+                        new DataRace(process.node().name(), new DataRace.Memory(subject, ""), true, List.of(side)));
             }
         });
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Schedule;
@@ -17,7 +18,7 @@ import dev.heddle.storyfiles.SavedFinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,8 @@ class KafkaTest {
         try (ResolvedTarget target = FINDS.open(schedule.header());
                 Replayer replayer = new Replayer(target.target(), target.target().invariants(), schedule.header())) {
             Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
-            Set<String> unchecked = replayer.coordinator().unjudged().keySet();
+            List<String> checked = Remark.Topic.CHECKED.textsIn(replayer.coordinator().world().port().takeRemarks());
+            List<String> unchecked = target.invariants().stream().filter(id -> !checked.contains(id)).toList();
             assertTrue(withBug || unchecked.stream().allMatch(id -> id.startsWith("no-")), unchecked::toString);
             return outcome;
         }

@@ -12,7 +12,6 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Workload;
@@ -141,12 +140,7 @@ public record Counters(long limit, Supplier<String> mark) implements Target {
 
     @Override
     public Workload workload() {
-        return new Workload() {
-            @Override
-            public String next(int count, Rng rng) {
-                return Integer.toString(count);
-            }
-        };
+        return (count, rng) -> new Workload.Draw(Integer.toString(count));
     }
 
     @Override

@@ -37,8 +37,8 @@ public interface Distribution {
         return own;
     }
 
-    /** Returns true if {@link #total} covers only a part of the campaign, because the parts are merged later. */
-    default boolean isPart() {
-        return false;
+    /** Returns the number of executions that {@link #total} covers, given the number in the whole campaign. */
+    default long executionsOf(long campaign) {
+        return campaign;
     }
 }

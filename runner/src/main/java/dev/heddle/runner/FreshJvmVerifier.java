@@ -26,7 +26,7 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
         try {
             // A single replay ends before the optimizing compiler pays off.
             result = jvm.run(List.of("-XX:TieredStopAtLevel=1"),
-                    Stream.concat(arguments(file).stream(), Stream.of("--no-story")).toList());
+                    Stream.concat(arguments(file).stream(), Stream.of("--no-story", "--verifying")).toList());
         } catch (IOException e) {
             return unknown(e.getMessage());
         }

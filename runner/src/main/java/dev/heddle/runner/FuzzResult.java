@@ -8,6 +8,8 @@ import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.verdict.SearchEvidence;
+import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,37 +23,35 @@ import java.util.stream.Stream;
  * The result of a search.
  *
  * @param nanosToFind the time from the start of the search to its first find, or to its end if there is none
- * @param unchecked the properties and behavior that the search never exercised
+ * @param evidence the facts that decide the verdict if there is no find
  * @param finds the finds in the order of their executions
  * @param report the page about the primary find, or null
  * @param accepted the causes of the finds that were only counted
  */
 public record FuzzResult(
-        CampaignOptions options, CampaignResult campaign, long nanosToFind, Unchecked unchecked,
+        CampaignOptions options, CampaignResult campaign, long nanosToFind, SearchEvidence evidence,
         List<SavedFind> finds, Path report, Set<String> accepted, ReachedCode code) {
-
     /** Returns the find that decides the result of the run, if there is one. */
     public Optional<SavedFind> primary() {
         return primary(finds);
     }
 
     static Optional<SavedFind> primary(List<SavedFind> finds) {
-        return finds.stream().min(Comparator.comparingInt(find -> ExitCode.rank(find.exit())));
+        // A slower machine reaches a limit sooner, which must not hide a violation.
+        return finds.stream().min(Comparator.comparing(SavedFind::exceedsLimit)
+                .thenComparingInt(find -> ExitCode.rank(find.exit())));
     }
 
-    /** Returns the exit code of the run. A search that checked nothing does not pass. */
+    /** Returns the exit code of the run. */
     public int exit() {
-        return primary().map(SavedFind::exit).orElse(checkedNothing() ? ExitCode.USAGE : ExitCode.OK);
-    }
-
-    private boolean checkedNothing() {
-        return finds.isEmpty() && unchecked.everything();
+        return primary().map(SavedFind::exit).orElseGet(() -> Verdict.ofSearch(evidence).exit());
     }
 
     /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */
     public List<UsageException> mistakes() {
-        if (checkedNothing()) {
-            return List.of(new UsageException("the search checked nothing: " + String.join("; ", unchecked.clauses())));
+        if (finds.isEmpty()) {
+            Verdict verdict = Verdict.ofSearch(evidence);
+            return verdict.passed() ? List.of() : List.of(new UsageException(verdict.reason()));
         }
         return finds.stream().filter(find -> find.error() != null).map(FuzzResult::mistake).toList();
     }
@@ -69,8 +69,8 @@ public record FuzzResult(
         if (exit() == ExitCode.OK && (options.run().limits().timed() || !idleFaults().isEmpty())) {
             lines.add(exercised());
         }
-        if (exit() == ExitCode.OK && !unchecked.clauses().isEmpty()) {
-            lines.add("not checked: " + String.join("; ", unchecked.clauses()));
+        if (exit() == ExitCode.OK && !evidence.gaps().isEmpty()) {
+            lines.add("not checked: " + String.join("; ", evidence.gaps()));
         }
         if (finds.isEmpty()) {
             campaign.tally().extent().leaks().lines().forEach(leak -> lines.add("possible leak: " + leak));
@@ -80,7 +80,7 @@ public record FuzzResult(
                     .forEach(refusal -> lines.add("refused: the application " + refusal));
             lines.addAll(caveats().ofFind());
         }
-        campaign.tally().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
+        campaign.tally().extent().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a search or a fair end reached its limit)"));
         return lines;
     }
@@ -93,7 +93,7 @@ public record FuzzResult(
 
     /** Returns everything that the search could not test, in words. */
     public List<String> notCovered() {
-        return Stream.concat(unchecked.clauses().stream(), caveats().notCovered().stream()).toList();
+        return Stream.concat(evidence.gaps().stream(), caveats().notCovered().stream()).toList();
     }
 
     /** Returns the names of the faults that were switched on, but never acted on the target. */

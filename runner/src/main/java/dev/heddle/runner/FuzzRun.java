@@ -14,6 +14,7 @@ import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.verdict.SearchEvidence;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,6 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     public record Plan(
             CampaignOptions campaign, boolean coverage, MinimizerOptions minimizing, Distribution distribution,
             Set<String> accepted) {
-
         /** @param minimizeNanos the time limit for minimizing each find, or 0 to keep finds as they are */
         public Plan(CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution) {
             this(campaign, coverage, minimizeNanos == 0 ? null
@@ -84,10 +84,11 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         // Add the head start of any process that began this campaign earlier.
         long nanosToFind = (observer.nanosToFind > 0 ? observer.nanosToFind : own.tally().nanos())
                 + Math.max(0, total.nanos() - own.tally().nanos());
-        Unchecked unchecked =
-                plan.distribution().isPart() ? Unchecked.UNKNOWN : Unchecked.of(target, total, plan.accepted());
+        long share = plan.distribution().executionsOf(options.executions());
+        SearchEvidence evidence = new SearchEvidence(target.target(), target.target().invariants(target.invariants()),
+                total, options.timeNanos() == Long.MAX_VALUE || share == 0 ? share : SearchEvidence.UNPLANNED);
         return new FuzzResult(options, new CampaignResult(own.ending(), own.finds(), total), nanosToFind,
-                unchecked, finds, pages(finds), plan.accepted(), reached);
+                evidence, finds, pages(finds), plan.accepted(), reached);
     }
 
     /** Runs the campaign. Its finds are on disk even if it ends with an error. */

@@ -67,7 +67,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     private Minimized minimized(Schedule schedule, ProgressListener progress) {
         boolean longExecutions = target.target().preferences().limits().deliveries() > Limits.DEFAULT_DELIVERIES;
         Minimizer minimizer = new Minimizer(
-                () -> experiment(progress.experiments), Passes.all(terms.faults()),
+                () -> experiment(schedule, progress.experiments), Passes.all(terms.faults()),
                 longExecutions ? terms.options().briefly() : terms.options(), progress);
         context.control().onStop(minimizer::stop);
         try {
@@ -80,9 +80,10 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         }
     }
 
-    private Experiment experiment(List<EngineExperiment> all) {
+    private Experiment experiment(Schedule schedule, List<EngineExperiment> all) {
         EngineExperiment experiment = new EngineExperiment(
-                target.ofAnySizeForWorker(), Set.copyOf(target.invariants()), target.runOptions(), terms.fresh());
+                target.ofAnySizeForWorker(), Set.copyOf(target.invariants()), target.runOptions(), terms.fresh())
+                .keepingReceiversOf(schedule, target.target().workload());
         all.add(experiment);
         return terms.distribution().shared(experiment);
     }

@@ -16,6 +16,7 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.runner.verdict.Verdict;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,7 +37,6 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
      * @param record the steps of the first run, or null if they were not recorded
      * @param executed the events of the first run, or null if it hung
      * @param differing the number of the earliest run that differs from run 1, or 0
-     * @param undecided the ids of the invariants that reached a limit before they had a verdict
      */
     public record Result(
             Outcome outcome,
@@ -45,15 +45,19 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             ExecutionRecord record,
             Schedule executed,
             int differing,
-            Set<String> undecided,
             Caveats caveats) {
         /** Returns the result for a target that did something uncontrolled before anything was recorded. */
         public static Result rejected(Outcome.Rejected outcome, long deliveries) {
-            return new Result(outcome, List.of(), deliveries, null, null, 0, Set.of(), new Caveats(Set.of()));
+            return new Result(outcome, List.of(), deliveries, null, null, 0, new Caveats(Set.of()));
         }
 
         private Result differing(int run) {
-            return new Result(outcome, skippedEvents, deliveries, record, executed, run, undecided, caveats);
+            return new Result(outcome, skippedEvents, deliveries, record, executed, run, caveats);
+        }
+
+        /** Returns the verdict on a replay that has shown no violation. */
+        public Verdict verdict() {
+            return Verdict.ofReplay(caveats.remarks());
         }
 
         /** Explains the violation, if there is one. */
@@ -90,7 +94,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         ExecutionRecorder recorder = new ExecutionRecorder();
         Heartbeat heartbeat = new Heartbeat();
         try {
-            return HangGuard.call(() -> replay(target, invariants, heartbeat, recorder), heartbeat);
+            return HangGuard.replaying(schedule, () -> replay(target, invariants, heartbeat, recorder), heartbeat);
         } catch (UncontrolledException hung) {
             return Result.rejected(new Outcome.Rejected(hung.behavior()), heartbeat.deliveries());
         } catch (HookError error) {
@@ -121,7 +125,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         return new Result(result.outcome(), result.skippedEvents(), world.deliveries(),
                 recorded ? recorder.record() : null,
                 new Schedule(schedule.header(), replayer.coordinator().events()), 0,
-                replayer.coordinator().undecided().keySet(), new Caveats(world.port().takeRemarks()));
+                new Caveats(world.port().takeRemarks()));
     }
 
     private static boolean same(Result a, Result b) {

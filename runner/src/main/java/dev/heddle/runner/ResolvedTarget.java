@@ -156,7 +156,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         Heartbeat heartbeat = new Heartbeat();
         int nodes = schedule.header().nodes();
         try {
-            return HangGuard.call(() -> {
+            return HangGuard.replaying(schedule, () -> {
                 try (Replayer own = replayer(ofSize(nodes));
                         Replayer right = withoutBugs(nodes).map(this::replayer).orElse(null)) {
                     return Narrator.tell(Replays.of(own, heartbeat),

@@ -39,6 +39,10 @@ public record SavedFind(Find find, Path schedule, Verification verification, Min
         return find.outcome() instanceof Outcome.Rejected rejected ? rejected.uncontrolled() : null;
     }
 
+    boolean exceedsLimit() {
+        return uncontrolled() != null && uncontrolled().exceedsLimit();
+    }
+
     /** Returns the error of the scenario's own code, or null. */
     public HookError error() {
         return find.outcome() instanceof Outcome.Faulty faulty ? faulty.error() : null;

@@ -27,4 +27,9 @@ public record Share(int number, int of) {
         return IntStream.range(0, sorted.size()).filter(i -> (first + i) % of == number - 1).mapToObj(sorted::get)
                 .toList();
     }
+
+    /** Returns true if there are other parts. */
+    public boolean isShard() {
+        return of > 1;
+    }
 }

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 
 /** A scenario as a target of the engine. */
 final class ScenarioTarget implements Target {
-
     private final Definition definition;
     private final Commands commands;
     private final Function<World, TargetSystem> systems;
@@ -65,7 +64,7 @@ final class ScenarioTarget implements Target {
 
     @Override
     public Workload workload() {
-        return commands == null ? Workload.NONE : new ScenarioWorkload(commands);
+        return commands == null ? Workload.NONE : new ScenarioWorkload(commands, definition.clientCommands());
     }
 
     @Override

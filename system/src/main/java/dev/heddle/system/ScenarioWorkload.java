@@ -1,21 +1,22 @@
 package dev.heddle.system;
 
 import dev.heddle.api.Commands;
+import dev.heddle.api.internal.ClientCommands;
 import dev.heddle.api.internal.Hooks;
 import dev.heddle.api.internal.RandomDraws;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.strategy.Workload;
 
 /** A scenario's commands as a workload of the engine. */
-record ScenarioWorkload(Commands commands) implements Workload {
+record ScenarioWorkload(Commands commands, ClientCommands clients) implements Workload {
     @Override
-    public String next(int count, Rng rng) {
-        return Hooks.call("Commands.next", () -> commands.next(new RandomDraws(rng, count)));
+    public Draw next(int count, Rng rng) {
+        return Hooks.call("Commands.next", () -> clients.next(new RandomDraws(rng, count)));
     }
 
     @Override
-    public String probe(int count) {
-        return Hooks.call("Commands.probe", () -> commands.probe(count));
+    public Draw probe(int count) {
+        return Hooks.call("Commands.probe", () -> clients.probe(count));
     }
 
     @Override
@@ -24,8 +25,8 @@ record ScenarioWorkload(Commands commands) implements Workload {
     }
 
     @Override
-    public boolean sends(String command, String node) {
-        return Hooks.call("Commands.sends", () -> commands.sends(command, node));
+    public boolean canRedirect(String command, String from, String to) {
+        return clients.canRedirect(command, from, to);
     }
 
     @Override

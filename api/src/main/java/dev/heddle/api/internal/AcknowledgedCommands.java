@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Workload;
 import dev.heddle.invariants.FairEndMonitor;
@@ -109,12 +110,12 @@ public record AcknowledgedCommands(Definition scenario,
         private List<Unconfirmed> unconfirmed(Cluster cluster) {
             for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
                 ClientEvent event = events.get(seen);
-                if (event instanceof ClientEvent.Invoked) {
+                if (!(event instanceof ClientEvent.Answered answer)) {
                     sent(event);
                 } else if (commands.containsKey(event.operation())) {
-                    commandAnswered(commands.get(event.operation()), event.text());
+                    commandAnswered(commands.get(event.operation()), answer.reply());
                 } else {
-                    queryAnswered(event, cluster.name(event.node()));
+                    queryAnswered(answer, cluster.name(event.node()));
                 }
             }
             return unconfirmed;
@@ -129,14 +130,14 @@ public record AcknowledgedCommands(Definition scenario,
             }
         }
 
-        private void commandAnswered(ClientEvent command, String answer) {
+        private void commandAnswered(ClientEvent command, Reply answer) {
             ClientCommands syntax = scenario.commands;
             ReadBack readBack = acknowledgements.readBack(
-                    syntax.command(command.text()), syntax.answer(answer), scenario.commands.nobody());
+                    syntax.command(command.text()), KeptAnswer.in(answer), scenario.commands.nobody());
             if (readBack != null) {
                 Unconfirmed open = new Unconfirmed();
                 open.command = command;
-                open.acknowledgement = answer;
+                open.acknowledgement = answer.text();
                 String query = syntax.queryText(readBack.query(), command.text());
                 open.query = new Query(command.client(), receivers(query, command), query);
                 open.confirms = readBack.confirms();
@@ -150,19 +151,20 @@ public record AcknowledgedCommands(Definition scenario,
             Commands all = scenario.commands();
             List<String> nodes = new ArrayList<>(scenario.nodes());
             Collections.rotate(nodes, -command.node());
-            List<String> forQuery = preferring(nodes, node -> all.addresses(node) && all.sends(query, node));
-            return preferring(forQuery, node -> all.sends(command.text(), node));
+            List<String> forQuery =
+                    preferring(nodes, node -> all.addresses(node) && scenario.commands.isLikelyReceiver(query, node));
+            return preferring(forQuery, scenario.receiversLike(command)::contains);
         }
 
         private static List<String> preferring(List<String> nodes, Predicate<String> preferred) {
             return nodes.stream().anyMatch(preferred) ? nodes.stream().filter(preferred).toList() : nodes;
         }
 
-        private void queryAnswered(ClientEvent answer, String node) {
+        private void queryAnswered(ClientEvent.Answered answer, String node) {
             for (Unconfirmed open : List.copyOf(unconfirmed)) {
                 if (open.attempts.get(answer.operation())) {
                     open.lastAnswer = answer.text() + " from " + node;
-                    if (open.confirms.test(scenario.commands.answer(answer.text()))) {
+                    if (open.confirms.test(KeptAnswer.in(answer.reply()))) {
                         unconfirmed.remove(open);
                         confirmed = true;
                     }

@@ -29,7 +29,6 @@ import java.util.stream.IntStream;
  */
 public record Availability(Definition scenario, Duration limit,
         Predicate<ClientEvent.Answered> serves) implements Invariant {
-
     @Override
     public String id() {
         return "available";
@@ -46,7 +45,6 @@ public record Availability(Definition scenario, Duration limit,
     }
 
     private final class AvailabilityMonitor implements FairEndMonitor {
-
         /** The first command with each text. */
         private final Map<String, ClientEvent> commands = new LinkedHashMap<>();
         /** The commands of which no repetition has been answered in the fair end of this round. */
@@ -147,8 +145,7 @@ public record Availability(Definition scenario, Duration limit,
         @Override
         public List<Query> queries(Cluster cluster) {
             List<Query> queries = unconfirmed(cluster).stream().map(command -> new Query(command.client(),
-                    scenario.nodes().stream().filter(node -> scenario.commands().sends(command.text(), node)).toList(),
-                    command.text())).toList();
+                    scenario.receiversLike(command), command.text())).toList();
             repeating = true;
             // A repetition could restore a lost write, so all acknowledged commands are read back first.
             List<Query> reads = reader == null ? List.of() : reader.queries(cluster);

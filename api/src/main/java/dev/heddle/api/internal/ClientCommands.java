@@ -5,9 +5,12 @@ import dev.heddle.api.Commands;
 import dev.heddle.api.Draws;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.internal.command.Addresses;
+import dev.heddle.api.internal.command.CommandText;
 import dev.heddle.api.internal.command.Translation;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.strategy.Workload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +28,7 @@ public final class ClientCommands {
     /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
     private Commands commands;
     private Client nobody;
+    private CommandText copies;
 
     /** Adds a kind of command that clients send to the nodes in {@code to}. */
     public void add(List<String> nodes, List<? extends NodeSpec<?>> to, BiFunction<Draws, Client, ?> message) {
@@ -66,6 +70,7 @@ public final class ClientCommands {
     /** Completes the commands, once the scenario is defined and its actor library is known. */
     public void complete(ClassLoader loader, Addresses addresses) {
         nobody = addresses.nobody();
+        copies = new CommandText(List.of(), loader, addresses);
         if (!sources.isEmpty()) {
             commands = new DrawnCommands(sources, probe, loader, addresses);
         }
@@ -81,9 +86,37 @@ public final class ClientCommands {
         return nobody;
     }
 
-    /** Parses a command. With custom commands, returns the text unchanged. */
+    /** Returns the next command with its receivers, or null if there is none. */
+    public Workload.Draw next(Draws draws) {
+        return commands instanceof DrawnCommands drawn ? drawn.draw(draws) : withLikelyReceivers(commands.next(draws));
+    }
+
+    /** Returns a probe with its receivers, or null if there is none. */
+    public Workload.Draw probe(int count) {
+        return withLikelyReceivers(commands.probe(count));
+    }
+
+    private Workload.Draw withLikelyReceivers(String text) {
+        return text == null ? null : new Workload.Draw(text, node -> isLikelyReceiver(text, node));
+    }
+
+    /** Returns true if a node is suitable for a command that has no receivers of its own, such as a query. */
+    boolean isLikelyReceiver(String text, String node) {
+        return commands instanceof DrawnCommands drawn ? drawn.getsSimilar(text, node) : sends(text, node);
+    }
+
+    /** See {@link Workload#canRedirect}. */
+    public boolean canRedirect(String text, String from, String to) {
+        return commands instanceof DrawnCommands drawn ? drawn.canRedirect(text, from, to) : sends(text, to);
+    }
+
+    private boolean sends(String text, String node) {
+        return Hooks.call("Commands.sends", () -> commands.sends(text, node));
+    }
+
+    /** Returns the message for the text of a command. */
     Object command(String text) {
-        return all() instanceof DrawnCommands drawn ? drawn.message(text, nobody) : text;
+        return commands.message(text, nobody);
     }
 
     /** Returns the text of a query that checks a command. */
@@ -91,29 +124,42 @@ public final class ClientCommands {
         return all() instanceof DrawnCommands drawn ? drawn.route(query, drawn.receiver(command)) : query.toString();
     }
 
-    /** Parses an answer. With custom commands, returns the text unchanged. */
-    public Object answer(String text) {
-        requireFit(text);
-        return all() instanceof DrawnCommands drawn ? drawn.read(text) : text;
+    /**
+     * Returns the reply that a client gets for an answer of the application.
+     *
+     * @param translation null unless the answering process has its own class path
+     */
+    public Reply reply(Object answer, boolean error, Translation translation) {
+        if (translation == null) {
+            return new Reply(text(answer), KeptAnswer.of(answer, copies), error);
+        }
+        Object copy;
+        try {
+            copy = translation.toScenario(answer, nobody::address);
+        } catch (IllegalArgumentException e) {
+            return uncopied(answer, error, translation, e.getMessage());
+        }
+        return reply(copy, error, null);
     }
 
-    /** Returns the text of an answer that a program with its own class path has given. */
-    public String response(Object answer, Translation translation) {
-        Object own = answer;
-        try {
-            own = translation.toScenario(answer, nobody::address);
-        } catch (IllegalArgumentException e) {
-            if (translation.isKnownToScenario(answer) && !(commands instanceof DrawnCommands)) {
-                throw misfit(ObjectText.of(answer));
-            } else if (translation.isKnownToScenario(answer) && translation.isValue(answer)) {
-                return ObjectText.of(answer) + MISFIT;
-            }
+    private Reply uncopied(Object answer, boolean error, Translation translation, String reason) {
+        if (!translation.hasOtherClassFor(answer)) {
+            return reply(answer, error, null);
+        } else if (!(commands instanceof DrawnCommands)) {
+            throw misfit(ObjectText.of(answer));
         }
-        return commands.response(own);
+        String text = translation.isValue(answer) ? ObjectText.of(answer) + MISFIT : text(answer);
+        return new Reply(text, KeptAnswer.ofOtherVersion(answer, reason), error);
+    }
+
+    private String text(Object answer) {
+        return commands == null
+                ? String.valueOf(answer)
+                : Hooks.call("Commands.response", () -> commands.response(answer));
     }
 
     /**
-     * Ends the search if an answer belongs to another version of its class, because a property would misread it.
+     * Ends the search if an answer belongs to another version of its class, because a model would misread its text.
      * Accepts null.
      */
     static void requireFit(String answer) {

@@ -12,6 +12,7 @@ import dev.heddle.api.internal.command.Translation;
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Shutdown.Upgrade;
+import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Preferences;
@@ -37,7 +38,6 @@ import java.util.stream.Stream;
 
 /** The settings that a {@link Scenario} collects. The scenario writes the fields, and the system reads them. */
 public final class Definition {
-
     private static final int DEFAULT_CLIENTS = 2;
     private static final int ROUNDS_WITH_SERVERS = 3;
 
@@ -223,6 +223,13 @@ public final class Definition {
     /** Returns the clients' commands, or null if there are none. */
     public Commands commands() {
         return commands.all();
+    }
+
+    /** Returns the nodes to which a command could certainly have been sent, among them the node that got it. */
+    List<String> receiversLike(ClientEvent command) {
+        String got = names.get(command.node());
+        return names.stream().filter(node -> node.equals(got) || commands.canRedirect(command.text(), got, node))
+                .toList();
     }
 
     /** Returns the length of a fair end, which lasts until the latest deadline of any property. */

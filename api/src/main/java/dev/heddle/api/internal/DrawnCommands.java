@@ -8,6 +8,7 @@ import dev.heddle.api.internal.command.CommandText;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.strategy.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Commands that a scenario creates as objects. The text of a command for a child actor begins with the child's path, as
@@ -33,7 +35,10 @@ final class DrawnCommands implements Commands {
     private final BiFunction<Draws, Client, ?> probe;
     private final CommandText texts;
     private final Client nobody;
-    /** The sources of sampled commands, by the text of the command without its numbers. */
+    /**
+     * The sources of sampled commands, by the text of the command without its numbers. They only help to place probes
+     * and queries, for which the scenario names no receivers.
+     */
     private final Map<String, Set<CommandSource>> sources = new HashMap<>();
 
     private record Sample(Object message, CommandSource source) {}
@@ -90,8 +95,13 @@ final class DrawnCommands implements Commands {
 
     @Override
     public String next(Draws draws) {
+        return draw(draws).text();
+    }
+
+    /** Returns the next command, with the receivers that the scenario has named for it. */
+    Workload.Draw draw(Draws draws) {
         CommandSource source = commands.get(commands.size() == 1 ? 0 : draws.between(0, commands.size() - 1));
-        return write(source.receiver(), message(source, draws));
+        return new Workload.Draw(write(source.receiver(), message(source, draws)), source.nodes()::contains);
     }
 
     /** Returns the text of a command for the actor with a path. */
@@ -114,9 +124,24 @@ final class DrawnCommands implements Commands {
         return receiver(text).isEmpty() ? text : CommandText.quote(text);
     }
 
-    /** Returns true if a source of such commands names the node, or if the command matches no sample. */
+    /** Returns true if any source names the command's actor on a node. A text does not tell its source. */
     @Override
     public boolean sends(String text, String node) {
+        return possibleSources(text, node).findAny().isPresent();
+    }
+
+    /** Returns true if each source that may have sent a command to one node also names another node. */
+    boolean canRedirect(String text, String from, String to) {
+        return sends(text, to) && possibleSources(text, from).allMatch(source -> source.nodes().contains(to));
+    }
+
+    private Stream<CommandSource> possibleSources(String text, String node) {
+        String path = receiver(text);
+        return commands.stream().filter(source -> source.receiver().equals(path) && source.nodes().contains(node));
+    }
+
+    /** Returns true if a node gets commands that resemble a probe or a query, or if no sample resembles it. */
+    boolean getsSimilar(String text, String node) {
         String path = receiver(text);
         Set<CommandSource> known = sourcesOf(withoutReceiver(text));
         return known.isEmpty() || known.stream()
@@ -164,22 +189,13 @@ final class DrawnCommands implements Commands {
         return receiver(text).isEmpty() ? text : text.substring(text.indexOf(' ') + 1);
     }
 
-    /** Writes an answer like a command, so that properties can read it back as an object. */
+    /** Writes an answer like a command if possible, so that schedules and traces show both in one form. */
     @Override
     public String response(Object message) {
         try {
             return texts.write(message);
         } catch (RuntimeException notReadable) {
             return ObjectText.exact(message);
-        }
-    }
-
-    /** Returns the answer with this text, or the text itself if the answer cannot be read back. */
-    Object read(String text) {
-        try {
-            return texts.read(text, type -> null);
-        } catch (IllegalArgumentException notReadable) {
-            return text;
         }
     }
 }

@@ -15,7 +15,6 @@ public final class FinalStateMonitor implements FairEndMonitor {
     private final Definition scenario;
     private final Predicate<States> property;
     private final boolean remembers;
-    private final AnswerHistory history;
     private final Subjects subjects;
     private boolean tested;
 
@@ -25,7 +24,6 @@ public final class FinalStateMonitor implements FairEndMonitor {
         this.scenario = scenario;
         this.property = property;
         this.remembers = remembers;
-        history = new AnswerHistory(scenario);
         subjects = new Subjects(id);
     }
 
@@ -73,10 +71,10 @@ public final class FinalStateMonitor implements FairEndMonitor {
 
     @Override
     public boolean judged() {
-        return tested;
+        return tested && subjects.wereFound();
     }
 
     private ReadStates states(Cluster cluster) {
-        return new ReadStates(cluster, scenario.nodes(), history).noting(subjects);
+        return new ReadStates(cluster, scenario).noting(subjects);
     }
 }

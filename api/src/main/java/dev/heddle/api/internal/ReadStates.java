@@ -7,6 +7,7 @@ import dev.heddle.api.States;
 import dev.heddle.api.internal.command.Translation;
 import dev.heddle.api.internal.reflection.Scala;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Remark;
@@ -14,6 +15,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.secret.Secrets;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,7 @@ public final class ReadStates implements States {
 
     private final Cluster cluster;
     private final List<String> nodes;
-    private final AnswerHistory history;
+    private final Definition scenario;
     private final Map<String, Object> read = new LinkedHashMap<>();
     /** The memory of a property that has one, or null. */
     private Object memory;
@@ -47,11 +49,10 @@ public final class ReadStates implements States {
     /** False if the property has said that it had nothing to check. */
     boolean tested = true;
 
-    /** @param nodes the names of the cluster's nodes, by index */
-    ReadStates(Cluster cluster, List<String> nodes, AnswerHistory history) {
-        this.history = history;
+    ReadStates(Cluster cluster, Definition scenario) {
         this.cluster = cluster;
-        this.nodes = nodes;
+        this.scenario = scenario;
+        nodes = scenario.nodes();
     }
 
     /**
@@ -62,7 +63,7 @@ public final class ReadStates implements States {
         return this;
     }
 
-    /** Records the classes whose actors the property looks for. */
+    /** Records the classes whose actors or answers the property looks for. */
     ReadStates noting(Subjects sought) {
         subjects = sought;
         return this;
@@ -113,7 +114,7 @@ public final class ReadStates implements States {
 
     @Override
     public <S> S of(Service<S> service) {
-        if (!(service instanceof StandIn) && !history.scenario().services.contains(service)) {
+        if (!(service instanceof StandIn) && !scenario.services.contains(service)) {
             throw HookError.wrong("a property", "reads the service " + service + ", which is not a part of the"
                     + " scenario; pass it to uses(…), and keep it in a local variable, not in a static field");
         }
@@ -159,11 +160,13 @@ public final class ReadStates implements States {
                 }
             }
         }
-        if (subjects != null) {
-            subjects.sought(type, !found.isEmpty(), cluster);
-        }
         List<T> lazy = lazily(type, found);
-        return copies ? lazy : new ArrayList<>(lazy);
+        return noted(new Subjects.Subject("actor", type), copies ? lazy : new ArrayList<>(lazy), true);
+    }
+
+    /** See {@link Subjects#found}. */
+    private <T> List<T> noted(Subjects.Subject subject, List<T> found, boolean absenceCounts) {
+        return subjects == null ? found : subjects.found(subject, found, absenceCounts, cluster);
     }
 
     /** Returns a list that can be counted even if its elements cannot be read. */
@@ -183,7 +186,7 @@ public final class ReadStates implements States {
 
     /** Returns the translation for an object of a program with its own class path, or null for other objects. */
     private Translation translation(Object object) {
-        return object == null ? null : history.scenario().translation(object.getClass().getClassLoader());
+        return object == null ? null : scenario.translation(object.getClass().getClassLoader());
     }
 
     private Object copy(Object state, String node) {
@@ -207,7 +210,7 @@ public final class ReadStates implements States {
     public <V extends ProcessView> Map<String, V> members(Class<V> type) {
         Map<String, V> views = new LinkedHashMap<>();
         for (int node = 0; node < nodes.size(); node++) {
-            if (history.scenario().canBeMember(node) && type.isInstance(cluster.view(node))) {
+            if (scenario.canBeMember(node) && type.isInstance(cluster.view(node))) {
                 views.put(nodes.get(node), type.cast(cluster.view(node)));
             }
         }
@@ -289,9 +292,18 @@ public final class ReadStates implements States {
 
     @Override
     public <T> List<T> answers(Class<T> type) {
-        List<T> answers = history.upTo(cluster).stream().filter(type::isInstance).map(type::cast).toList();
+        List<T> answers = new ArrayList<>();
+        boolean answered = false;
+        for (ClientEvent event : cluster.clients()) {
+            if (event instanceof ClientEvent.Answered answer && answer.reply().value() instanceof KeptAnswer kept) {
+                answered = true;
+                if (kept.isA(type)) {
+                    answers.add(type == Object.class ? type.cast(KeptAnswer.in(answer.reply())) : kept.as(type));
+                }
+            }
+        }
         read.put(CLIENTS, answers);
-        return answers;
+        return noted(new Subjects.Subject("answer", type), Collections.unmodifiableList(answers), answered);
     }
 
     /** Returns the violation of a property, with the values that were read. */

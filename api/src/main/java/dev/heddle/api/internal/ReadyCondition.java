@@ -8,17 +8,15 @@ import java.util.function.Predicate;
 /** The condition of {@link Scenario#readyWhen} in one execution. It is false while a node that it reads is down. */
 final class ReadyCondition implements Predicate<Cluster> {
     private final Definition scenario;
-    private final AnswerHistory history;
 
     ReadyCondition(Definition scenario) {
         this.scenario = scenario;
-        history = new AnswerHistory(scenario);
     }
 
     @Override
     public boolean test(Cluster cluster) {
         try {
-            return scenario.ready.test(new ReadStates(cluster, scenario.nodes(), history));
+            return scenario.ready.test(new ReadStates(cluster, scenario));
         } catch (ReadStates.NodeDownException | LockedStateException unread) {
             return false;
         }

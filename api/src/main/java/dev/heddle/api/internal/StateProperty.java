@@ -29,7 +29,6 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
 
     private final class PropertyMonitor implements Monitor {
         private final Predicate<States> holds = property.get();
-        private final AnswerHistory history = new AnswerHistory(scenario);
         private final Subjects subjects = new Subjects(id);
         private boolean judged;
 
@@ -39,7 +38,7 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
                 return null;
             }
             ReadStates states =
-                    new ReadStates(cluster, scenario.nodes(), history).noting(subjects).onlyBetweenHandlers();
+                    new ReadStates(cluster, scenario).noting(subjects).onlyBetweenHandlers();
             try {
                 boolean healthy = states.satisfies(holds);
                 judged |= states.tested;
@@ -51,12 +50,12 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
 
         @Override
         public boolean judged() {
-            return judged;
+            return judged && subjects.wereFound();
         }
 
         @Override
         public Map<String, String> readings(Cluster cluster) {
-            ReadStates states = new ReadStates(cluster, scenario.nodes(), history);
+            ReadStates states = new ReadStates(cluster, scenario);
             return states.readings(states.violates(holds));
         }
     }

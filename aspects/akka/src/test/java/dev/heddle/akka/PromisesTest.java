@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.Replayer;
@@ -131,8 +132,9 @@ class PromisesTest {
                     return outcome instanceof Outcome.Violated found ? found.violation().invariant() : "" + outcome;
                 }
             }
+            List<String> checked = Remark.Topic.CHECKED.textsIn(coordinator.world().port().takeRemarks());
             List<String> unchecked = target.invariants().stream().filter(invariant -> !invariant.builtIn())
-                    .map(Invariant::id).filter(coordinator.unjudged()::containsKey).toList();
+                    .map(Invariant::id).filter(id -> !checked.contains(id)).toList();
             return unchecked.isEmpty() ? "silent" : "never checked: " + unchecked;
         }
     }

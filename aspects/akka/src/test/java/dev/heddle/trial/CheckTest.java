@@ -12,13 +12,16 @@ import dev.heddle.Heddle;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.check.CheckSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Heddle called as a library, as from any test framework. */
 class CheckTest {
@@ -52,6 +55,39 @@ class CheckTest {
     void passesIfEverythingHolds() {
         Heddle.settings().executions(20).check(CheckTest::full);
         Heddle.settings().executions(20).check(this::ofAnInstance);
+    }
+
+    private static Scenario overflowing() {
+        var glass = node("glass", n -> new Glass(true, false));
+        return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills", s -> s.of(glass).drops() > 3);
+    }
+
+    private static Path scheduleOf(String method, Path folder) throws IOException {
+        return Files.writeString(folder.resolve(method + ".schedule"), "heddle-schedule 2\ntarget: "
+                + CheckTest.class.getName() + "#" + method + "\nnodes: 1\nnetwork: fifo\nseed: 1\n\n");
+    }
+
+    @Test
+    void theScheduleOfAnotherScenarioDoesNotMakeACheckPass(@TempDir Path folder) throws IOException {
+        String other = scheduleOf("full", folder).toString();
+        CheckSettings ofBuild = new CheckSettings().executions(20).overriddenBy(Map.of("heddle.schedule", other)::get);
+
+        String violation = assertThrows(AssertionError.class, () -> ofBuild.check(CheckTest::overflowing)).getMessage();
+        assertTrue(violation.startsWith("spills violated"), violation);
+        String refusal = assertThrows(RuntimeException.class,
+                () -> Heddle.settings().schedule(other).check(CheckTest::overflowing)).getMessage();
+        assertTrue(refusal.contains("but this test checks"), refusal);
+    }
+
+    @Test
+    void aScheduleThatBelongsToNoScenarioIsReported(@TempDir Path corpus) throws IOException {
+        scheduleOf("overflowing", corpus);
+        Heddle.settings().executions(5).corpus(corpus.toString()).check(CheckTest::full);
+
+        scheduleOf("renamed", corpus);
+        String message = assertThrows(RuntimeException.class,
+                () -> Heddle.settings().executions(5).corpus(corpus.toString()).check(CheckTest::full)).getMessage();
+        assertTrue(message.contains("renamed.schedule is never replayed"), message);
     }
 
     @Test
@@ -104,7 +140,8 @@ class CheckTest {
     @Test
     void refusesAScenarioInWhichNothingIsChecked() {
         assertEquals("the search checked nothing: the scenario has no properties (add one with always, never or"
-                + " eventually); no actor received a message after its start; clients issued no commands",
+                + " eventually); no actor received a message after its start; clients issued no commands; send commands with"
+                + " clientsSend, and let the executions deliver them",
                 refusal(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));
         String withoutCommands = refusal(() -> Scenario.of(node("tap", n -> new Tap()))
                 .check(answersEachCommand(Duration.ofSeconds(1))));

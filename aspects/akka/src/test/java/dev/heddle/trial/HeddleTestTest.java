@@ -23,7 +23,6 @@ import org.junitpioneer.jupiter.SetSystemProperty;
 /** Tests each possible result of a {@code @HeddleTest} method. */
 @Tag("long")
 class HeddleTestTest {
-
     static class Holds {
         @HeddleTest(value = GlassScenario.class, executions = 50)
         void neverSpills() {}
@@ -180,7 +179,7 @@ class HeddleTestTest {
         Path corpus = Files.createDirectories(Path.of("target/taken"));
         Path second = corpus.resolve("GlassScenario-never-spills-1-2.schedule");
         Files.deleteIfExists(second);
-        Files.writeString(corpus.resolve("GlassScenario-never-spills-1.schedule"), "target: com.example.Other\n");
+        Files.writeString(corpus.resolve("GlassScenario-never-spills-1.schedule"), "target: other\n");
         Path small = Path.of("target/heddle/" + Taken.class.getName() + ".neverSpills/minimized.schedule");
         assertHas(only(run(Taken.class)), TestExecutionResult.Status.FAILED,
                 "keep it, so that each build replays it first:",

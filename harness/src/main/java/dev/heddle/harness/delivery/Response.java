@@ -1,17 +1,22 @@
 package dev.heddle.harness.delivery;
 
+import dev.heddle.harness.invariant.Reply;
+
 /**
  * An answer to a client. It arrives at once, so it is not an event.
  *
  * @param operation the number of the answered operation, or {@link #NO_OPERATION}
- * @param error true if the answer only says that the system has failed, like the HTTP status 503
  */
-public record Response(Endpoint from, Endpoint client, int operation, String text, boolean error) {
+public record Response(Endpoint from, Endpoint client, int operation, Reply reply) {
     /** The number that stands for no operation. */
     public static final int NO_OPERATION = -1;
 
-    /** Creates an answer that is not an error. */
+    /** Creates an answer that is a string, and not an error. */
     public Response(Endpoint from, Endpoint client, int operation, String text) {
-        this(from, client, operation, text, false);
+        this(from, client, operation, new Reply(text));
+    }
+
+    public String text() {
+        return reply.text();
     }
 }

@@ -9,6 +9,7 @@ import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,6 +50,10 @@ public record Extent(
         int commands = (int) coordinator.world().clients().stream()
                 .filter(event -> !(event instanceof ClientEvent.Answered)).count();
         Optional<Leaks> leaks = coordinator.leftovers().map(left -> Leaks.of(left, commands));
+        if (coordinator.world().clients().stream()
+                .anyMatch(event -> event instanceof ClientEvent.Answered answer && !answer.error())) {
+            remarks.put(new Remark(Remark.Topic.SERVED, ""), 1L);
+        }
         if (commands > 0) {
             remarks.put(new Remark(leaks.isPresent() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
                     "leaks, because no execution came to rest (add Property.noLeaks, or settles)"), 1L);
@@ -64,13 +69,42 @@ public record Extent(
         }
         return new Extent(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
                 Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
-                sum(remarks, other.remarks), leaks.plus(other.leaks), sum(causes, other.causes));
+                withOneReason(sum(remarks, other.remarks)), leaks.plus(other.leaks), sum(causes, other.causes));
     }
 
     private static <K> SortedMap<K, Long> sum(SortedMap<K, Long> one, SortedMap<K, Long> other) {
         SortedMap<K, Long> sum = new TreeMap<>(one);
         other.forEach((key, count) -> sum.merge(key, count, Long::sum));
         return sum;
+    }
+
+    /** Keeps one reason why each process did not come up. A reason quotes the log, so each may be different. */
+    private static SortedMap<Remark, Long> withOneReason(SortedMap<Remark, Long> remarks) {
+        Map<String, Remark> first = new HashMap<>();
+        for (Remark remark : remarks.keySet().stream().filter(one -> one.topic() == Remark.Topic.NOT_UP).toList()) {
+            Remark kept = first.putIfAbsent(remark.subject(), remark);
+            if (kept != null) {
+                remarks.merge(kept, remarks.remove(remark), Long::sum);
+            }
+        }
+        return remarks;
+    }
+
+    /** Returns the number of executions with a remark. */
+    public long count(Remark remark) {
+        return remarks.getOrDefault(remark, 0L);
+    }
+
+    /** Returns the number of undecided executions by the id of the invariant, without zeros. */
+    public SortedMap<String, Long> undecided() {
+        SortedMap<String, Long> counts = new TreeMap<>();
+        texts(Remark.Topic.UNDECIDED).forEach(id -> counts.put(id, count(new Remark(Remark.Topic.UNDECIDED, id))));
+        return counts;
+    }
+
+    /** Returns the number of executions that have ended. */
+    public long executions() {
+        return ends.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Returns the sorted texts of the remarks on a topic. */
@@ -84,7 +118,7 @@ public record Extent(
     }
 
     public long meanMillis() {
-        return totalMillis / Math.max(1, ends.values().stream().mapToLong(Long::longValue).sum());
+        return totalMillis / Math.max(1, executions());
     }
 
     /** Returns a summary in one line. */

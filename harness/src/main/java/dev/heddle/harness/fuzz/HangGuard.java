@@ -1,6 +1,7 @@
 package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.schedule.Schedule;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -15,6 +16,7 @@ import java.util.function.LongSupplier;
 /** Runs work on a separate thread and abandons the thread if it hangs, because threads cannot be stopped. */
 public final class HangGuard {
     private static final long POLL_MILLIS = 100;
+    private static final int SLOWDOWN_OF_REPLAY = 10;
 
     private HangGuard() {}
 
@@ -26,6 +28,17 @@ public final class HangGuard {
      */
     public static <T> T call(Callable<T> work, LongSupplier beats) {
         return call(work, List.of(Watchdog.Progress.ofSteps(beats)), () -> false);
+    }
+
+    /**
+     * Like {@link #call(Callable, LongSupplier)}, for work that replays a schedule. The steps of a schedule with a
+     * violation have ended once, so they get more time: a replay may run on a slower machine.
+     */
+    public static <T> T replaying(Schedule schedule, Callable<T> work, LongSupplier beats) {
+        Watchdog.Progress steps = Watchdog.Progress.ofSteps(beats);
+        int factor = schedule.header().violation().isEmpty() ? 1 : SLOWDOWN_OF_REPLAY;
+        return call(work, List.of(new Watchdog.Progress(beats, step -> steps.limit().apply(step).times(factor), false)),
+                () -> false);
     }
 
     /**

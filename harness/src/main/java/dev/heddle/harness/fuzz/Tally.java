@@ -1,8 +1,6 @@
 package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.coverage.Coverage;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Counts of the executions of a campaign or of a part of it.
@@ -12,38 +10,24 @@ import java.util.TreeMap;
  * @param commands the number of clients' commands in these executions
  * @param answers the number of answers to clients in these executions
  * @param extent the virtual time of these executions, and the reasons why they ended
- * @param undecided the number of undecided executions by the id of the invariant, without zeros
- * @param unjudged the unmet precondition of each invariant that was never checked, by id; null if unknown
  * @param coverage the events of these executions, or null if they were not counted
  * @param nanos the duration of the search; that of the longest part if several parts ran at the same time
  */
 public record Tally(
-        long executions, long deliveries, long commands, long answers, Extent extent,
-        SortedMap<String, Long> undecided, SortedMap<String, String> unjudged, Coverage coverage, long nanos) {
+        long executions, long deliveries, long commands, long answers, Extent extent, Coverage coverage, long nanos) {
     /** An empty tally. */
-    public static final Tally NONE = new Tally(0, 0, 0, 0, Extent.NONE, new TreeMap<>(), null, null, 0);
+    public static final Tally NONE = new Tally(0, 0, 0, 0, Extent.NONE, null, 0);
 
     /** Returns the sum of both tallies. */
     public Tally plus(Tally other) {
-        SortedMap<String, Long> sum = new TreeMap<>(undecided);
-        other.undecided.forEach((id, count) -> sum.merge(id, count, Long::sum));
         return new Tally(
                 executions + other.executions, deliveries + other.deliveries, commands + other.commands,
-                answers + other.answers, extent.plus(other.extent), sum, common(unjudged, other.unjudged),
-                sum(coverage, other.coverage), Math.max(nanos, other.nanos));
+                answers + other.answers, extent.plus(other.extent), sum(coverage, other.coverage),
+                Math.max(nanos, other.nanos));
     }
 
     Tally lasting(long duration) {
-        return new Tally(executions, deliveries, commands, answers, extent, undecided, unjudged, coverage, duration);
-    }
-
-    private static SortedMap<String, String> common(SortedMap<String, String> one, SortedMap<String, String> other) {
-        if (one == null || other == null) {
-            return one == null ? other : one;
-        }
-        SortedMap<String, String> both = new TreeMap<>(one);
-        both.keySet().retainAll(other.keySet());
-        return both;
+        return new Tally(executions, deliveries, commands, answers, extent, coverage, duration);
     }
 
     private static Coverage sum(Coverage one, Coverage other) {

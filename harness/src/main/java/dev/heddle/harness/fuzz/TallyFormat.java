@@ -29,15 +29,11 @@ public final class TallyFormat {
         lines.add(line("virtual-millis", extent.totalMillis(), extent.shortestMillis(), extent.longestMillis()));
         extent.ends().forEach((end, count) -> lines.add(line("ended", end, count)));
         lines.add(line("with-faults", extent.withFaults()));
-        extent.remarks().forEach((remark, count) -> lines.add(line("remark", remark.topic(), remark.text(), count)));
+        extent.remarks().forEach(
+                (remark, count) -> lines.add(line("remark", remark.topic(), remark.subject(), remark.text(), count)));
         extent.leaks().most().forEach(
                 (what, counts) -> counts.forEach((commands, count) -> lines.add(line("left", what, commands, count))));
         extent.causes().forEach((cause, count) -> lines.add(line("cause", cause, count)));
-        tally.undecided().forEach((id, count) -> lines.add(line("undecided", id, count)));
-        if (tally.unjudged() != null) {
-            lines.add(line("judged"));
-            tally.unjudged().forEach((id, needs) -> lines.add(line("unjudged", id, needs)));
-        }
         if (tally.coverage() != null) {
             lines.add(line("covered"));
             tally.coverage().rows().forEach(row -> lines.add(line("coverage", row.toArray())));
@@ -58,8 +54,6 @@ public final class TallyFormat {
         Map<String, Long> numbers = new HashMap<>();
         long[] millis = new long[3];
         SortedMap<ExecutionEnd, Long> ends = new TreeMap<>();
-        SortedMap<String, Long> undecided = new TreeMap<>();
-        SortedMap<String, String> unjudged = null;
         SortedMap<String, Long> causes = new TreeMap<>();
         SortedMap<Remark, Long> remarks = new TreeMap<>();
         Leaks leaks = Leaks.NONE;
@@ -72,13 +66,11 @@ public final class TallyFormat {
                 case "virtual-millis" -> Arrays.setAll(millis, i -> Long.parseLong(parts[i + 1]));
                 case "ended" -> ends.put(ExecutionEnd.valueOf(parts[1]), Long.parseLong(parts[2]));
                 case "remark" ->
-                    remarks.put(new Remark(Remark.Topic.valueOf(parts[1]), parts[2]), Long.parseLong(parts[3]));
+                    remarks.put(new Remark(Remark.Topic.valueOf(parts[1]), parts[2], parts[3]),
+                            Long.parseLong(parts[4]));
                 case "left" ->
                     leaks = leaks.plus(Leaks.of(parts[1], Integer.parseInt(parts[2]), Integer.parseInt(parts[3])));
                 case "cause" -> causes.put(parts[1], Long.parseLong(parts[2]));
-                case "undecided" -> undecided.put(parts[1], Long.parseLong(parts[2]));
-                case "judged" -> unjudged = new TreeMap<>();
-                case "unjudged" -> unjudged.put(parts[1], parts[2]);
                 case "covered" -> coverage = new Coverage();
                 case "coverage" -> coverage.addRow(Arrays.asList(parts).subList(1, parts.length));
                 default -> {}
@@ -88,6 +80,6 @@ public final class TallyFormat {
         Extent extent =
                 new Extent(millis[0], millis[1], millis[2], ends, number.apply("with-faults"), remarks, leaks, causes);
         return new Tally(number.apply("executions"), number.apply("deliveries"), number.apply("commands"),
-                number.apply("answers"), extent, undecided, unjudged, coverage, number.apply("nanos"));
+                number.apply("answers"), extent, coverage, number.apply("nanos"));
     }
 }

@@ -14,8 +14,6 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** A thread of a campaign, with its own coordinator and target. */
 final class Worker extends Thread {
@@ -142,16 +140,13 @@ final class Worker extends Thread {
         return watchdog.check();
     }
 
-    /** Returns the running totals, without coverage and invariant statistics. */
+    /** Returns the running totals, without coverage. */
     Tally counts() {
-        return new Tally(executions, deliveries, commands, answers, extent, new TreeMap<>(), null, null, 0);
+        return new Tally(executions, deliveries, commands, answers, extent, null, 0);
     }
 
     /** Returns all counts. Call it after the campaign has ended. */
     Tally tally() {
-        SortedMap<String, Long> undecided = coordinator == null ? new TreeMap<>() : coordinator.undecided();
-        return new Tally(
-                executions, deliveries, commands, answers, extent, undecided,
-                coordinator == null ? null : coordinator.unjudged(), campaign.isCovering() ? coverage : null, 0);
+        return new Tally(executions, deliveries, commands, answers, extent, campaign.isCovering() ? coverage : null, 0);
     }
 }

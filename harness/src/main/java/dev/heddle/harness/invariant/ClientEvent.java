@@ -17,16 +17,21 @@ public sealed interface ClientEvent {
     /** A command was sent: for the first time, as a retry, or as a duplicate made by the network. */
     record Invoked(int operation, String client, int node, String text) implements ClientEvent {}
 
-    /**
-     * A client received an answer. A command can have several answers.
-     *
-     * @param error true if the answer only says that the system has failed, like the HTTP status 503
-     */
-    record Answered(int operation, String client, int node, String text, boolean error) implements ClientEvent {
-
-        /** Creates an answer that is not an error. */
+    /** A client received an answer. A command can have several answers. */
+    record Answered(int operation, String client, int node, Reply reply) implements ClientEvent {
+        /** Creates an answer that is a string, and not an error. */
         public Answered(int operation, String client, int node, String text) {
-            this(operation, client, node, text, false);
+            this(operation, client, node, new Reply(text));
+        }
+
+        @Override
+        public String text() {
+            return reply.text();
+        }
+
+        /** See {@link Reply#error}. */
+        public boolean error() {
+            return reply.error();
         }
     }
 }

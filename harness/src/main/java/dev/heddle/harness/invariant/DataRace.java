@@ -1,5 +1,6 @@
 package dev.heddle.harness.invariant;
 
+import dev.heddle.harness.library.ProjectSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -7,17 +8,23 @@ import java.util.stream.Collectors;
 /**
  * Two conflicting accesses that could both have been the next operation of their process.
  *
- * @param subject the memory in words, such as {@code a HashMap (created at Cart.java:12)}
  * @param harmful true for an object that is not thread-safe and for the state of an actor; false if the race may be
  *     intended
  * @param sides the accesses; only one if any use by its thread is a mistake
  */
-public record DataRace(String node, String subject, boolean harmful, List<Side> sides) {
-
+public record DataRace(String node, Memory memory, boolean harmful, List<Side> sides) {
     /** The id of the invariant that a data race violates. */
     public static final String INVARIANT = "no-data-race";
 
     private static final int MAX_FRAMES = 6;
+
+    /**
+     * The memory of a race.
+     *
+     * @param words a noun phrase, such as {@code a HashMap (created at Cart.java:12)}
+     * @param name a field such as {@code Cart.count}, or the line that created an object; empty if neither is known
+     */
+    public record Memory(String words, String name) {}
 
     /**
      * One access of a race.
@@ -28,7 +35,6 @@ public record DataRace(String node, String subject, boolean harmful, List<Side> 
      * @param stack the frames of the application, the innermost first
      */
     public record Side(String thread, String action, boolean inActor, List<StackTraceElement> stack) {
-
         String place() {
             return stack.isEmpty() ? "?" : stack.get(0).getFileName() + ":" + stack.get(0).getLineNumber();
         }
@@ -36,7 +42,6 @@ public record DataRace(String node, String subject, boolean harmful, List<Side> 
 
     /** The failure of a test during which a race has happened. */
     public static final class DataRaceError extends AssertionError {
-
         private static final long serialVersionUID = 1L;
 
         private final transient DataRace race;
@@ -56,9 +61,14 @@ public record DataRace(String node, String subject, boolean harmful, List<Side> 
         return sides.stream().map(Side::place).sorted().distinct().collect(Collectors.joining("+"));
     }
 
+    /** Returns the name by which a user accepts the races on this memory. */
+    public String id() {
+        return (memory.name.isEmpty() ? places() : memory.name).replaceAll("[,\\s]", "_");
+    }
+
     /** Returns the race in one line. */
     public String description() {
-        return "data race on " + subject + ": " + sides.stream()
+        return "data race on " + memory.words + ": " + sides.stream()
                 .map(side -> words(side) + " at " + side.place())
                 .collect(Collectors.joining(", while "));
     }
@@ -68,19 +78,20 @@ public record DataRace(String node, String subject, boolean harmful, List<Side> 
         return (repeated ? side.thread.replaceFirst("^a ", "another ") : side.thread) + " " + side.action;
     }
 
-    /** Returns the lines of all stacks. */
-    public List<String> stacks() {
+    /** Returns the lines of all stacks, followed by the way to accept the race. */
+    public List<String> details() {
         List<String> lines = new ArrayList<>();
         for (Side side : sides) {
             lines.add(words(side));
             side.stack.stream().limit(MAX_FRAMES).forEach(frame -> lines.add("  at " + frame.getClassName() + "."
                     + frame.getMethodName() + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")"));
         }
+        lines.add("if this race is harmless, add acceptRaces=" + id() + " to " + ProjectSettings.RESOURCE);
         return lines;
     }
 
     /** Returns the race as an entry of the list of races that do not fail. */
     public Remark remark() {
-        return new Remark(Remark.Topic.RACE, subject + " at " + places().replace("+", " and "));
+        return new Remark(Remark.Topic.RACE, memory.words + " at " + places().replace("+", " and "));
     }
 }

@@ -28,11 +28,6 @@ public interface Invariant {
         return null;
     }
 
-    /** Returns the number of executions that monitors left undecided because they reached their search limit. */
-    default long undecided() {
-        return 0;
-    }
-
     /**
      * Returns the precondition for checking this invariant, as a noun phrase. Reports show it if no execution met it.
      * It is empty if many applications never meet it, so that a warning would be noise.

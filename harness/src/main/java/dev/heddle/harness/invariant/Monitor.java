@@ -56,4 +56,9 @@ public interface Monitor {
     default boolean judged() {
         return true;
     }
+
+    /** Returns true if the monitor has given up on the execution, because it reached its search limit. */
+    default boolean gaveUp() {
+        return false;
+    }
 }

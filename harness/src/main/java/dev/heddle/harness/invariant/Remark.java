@@ -2,18 +2,31 @@ package dev.heddle.harness.invariant;
 
 import dev.heddle.harness.secret.Secrets;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 
 /**
  * A fact about an execution that is not a violation, but shows how much a passing search has covered. Searches count
  * remarks.
+ *
+ * @param subject the property or the process that the remark is about, or an empty text
  */
-public record Remark(Topic topic, String text) implements Comparable<Remark> {
+public record Remark(Topic topic, String subject, String text) implements Comparable<Remark> {
+    private static final Comparator<Remark> ORDER =
+            Comparator.comparing(Remark::topic).thenComparing(Remark::subject).thenComparing(Remark::text);
 
     /** The meaning of a remark's text. */
     public enum Topic {
-        /** The id of an invariant that had something to check. */
+        /** The id of an invariant that had something to check, and was decided. */
         CHECKED,
+        /** The id of an invariant whose check reached a limit before it had a result. */
+        UNDECIDED,
+        /** No text. The subject is a process that came up, or did its work without an error. */
+        CAME_UP,
+        /** A clause that says why the process that is the subject did not come up, and what to do. */
+        NOT_UP,
+        /** No text. A client got an answer that is not an error. */
+        SERVED,
         /** The name of a fault that has acted. */
         FAULT,
         /** A call that was refused, with its caller. */
@@ -41,8 +54,13 @@ public record Remark(Topic topic, String text) implements Comparable<Remark> {
         text = Secrets.mask(text);
     }
 
+    /** Creates a remark about the whole execution. */
+    public Remark(Topic topic, String text) {
+        this(topic, "", text);
+    }
+
     @Override
     public int compareTo(Remark other) {
-        return topic != other.topic ? topic.compareTo(other.topic) : text.compareTo(other.text);
+        return ORDER.compare(this, other);
     }
 }

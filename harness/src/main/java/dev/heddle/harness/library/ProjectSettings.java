@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,13 +17,14 @@ import java.util.stream.Stream;
  * The settings in the resource {@value #RESOURCE}. They travel with the class path, so all tools and replays see them.
  *
  * @param packages true for each package or class that belongs to the application, false for each that is left out
+ * @param acceptedRaces the ids of the data races that are only listed
  */
-public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces failOnRaces) {
-
+public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces failOnRaces,
+        Set<String> acceptedRaces) {
     public static final String RESOURCE = "heddle.properties";
-    public static final ProjectSettings DEFAULT = new ProjectSettings(new TreeMap<>(), FailingRaces.HARMFUL);
+    public static final ProjectSettings DEFAULT = new ProjectSettings(new TreeMap<>(), FailingRaces.HARMFUL, Set.of());
 
-    private static final List<String> KEYS = List.of("include", "exclude", "failOnRaces");
+    private static final List<String> KEYS = List.of("include", "exclude", "failOnRaces", "acceptRaces");
 
     /** The data races that are failures. The others are only listed. */
     public enum FailingRaces {
@@ -41,12 +43,16 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
         names(values, "exclude").forEach(name -> packages.put(name, false));
         String races = values.getProperty("failOnRaces", "harmful").strip();
         require(races.matches("none|harmful|all"), "failOnRaces is '" + races + "'; use none, harmful or all");
-        return new ProjectSettings(packages, FailingRaces.valueOf(races.toUpperCase(Locale.ROOT)));
+        return new ProjectSettings(packages, FailingRaces.valueOf(races.toUpperCase(Locale.ROOT)),
+                Set.copyOf(words(values, "acceptRaces")));
+    }
+
+    private static List<String> words(Properties values, String key) {
+        return Stream.of(values.getProperty(key, "").split("[,\\s]+")).filter(word -> !word.isEmpty()).toList();
     }
 
     private static List<String> names(Properties values, String key) {
-        List<String> names =
-                Stream.of(values.getProperty(key, "").split("[,\\s]+")).filter(name -> !name.isEmpty()).toList();
+        List<String> names = words(values, key);
         names.forEach(name -> require(name.matches("[\\w$]+(\\.[\\w$]+)*"),
                 key + " has '" + name + "'; name a package or a class, such as com.example.shop"));
         return names;

@@ -6,7 +6,6 @@ package dev.heddle.harness.library;
  * library is often relocated. A name that ends with {@code ;} stands for a single class.
  */
 public enum SpecialCase {
-
     // ---- whose code it is ----
 
     /** Runtimes and test frameworks. A place in their code says nothing about the application. */
@@ -79,6 +78,8 @@ public enum SpecialCase {
     /** The supertypes of the objects that hold the state of an actor. */
     ACTOR("akka.actor.Actor;", "akka.actor.typed.Behavior;", "org.apache.pekko.actor.Actor;",
             "org.apache.pekko.actor.typed.Behavior;"),
+    /** The traits whose fields hold the application's own state, unlike other fields that libraries add to an actor. */
+    HOLDS_STATE_OF_ACTOR("akka.actor.FSM;", "org.apache.pekko.actor.FSM;"),
     /** The class whose frames show that an actor handles a message. */
     ACTOR_CELL("akka.actor.ActorCell;", "org.apache.pekko.actor.ActorCell;"),
     /** Compressors that Kafka's clients use. Their native code only computes, so it may be loaded. */

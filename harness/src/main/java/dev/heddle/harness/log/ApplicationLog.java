@@ -4,13 +4,20 @@ import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** The lines that the application logs and prints in a step. They are kept only while an execution is recorded. */
 public final class ApplicationLog {
     private static final int MAX_LINES = 1_000;
     private static final int MAX_TEXT = 10_000;
     private static final int MAX_RECENT = 2_000;
+    /** The marks of an error in the output of a logging library, and in other text on standard error. */
+    private static final Pattern ERROR_LEVEL = Pattern.compile("\\b(ERROR|SEVERE|FATAL)\\b");
+    private static final Pattern ERROR_WORD =
+            Pattern.compile("(Exception|Error)\\b|(?i)\\b(error|fatal|failed|cannot|could not|unable)\\b");
+
     private static volatile Supplier<ApplicationLog> ofThread = () -> null;
 
     private final List<LogLine> lines = new ArrayList<>();
@@ -18,6 +25,7 @@ public final class ApplicationLog {
     private final StringBuilder recent = new StringBuilder();
     private final StepNotes notes = new StepNotes();
     private Supplier<?> source = () -> null;
+    private Consumer<String> onError = line -> {};
     private boolean recording;
 
     /** Sets the function behind {@link #current}. */
@@ -33,6 +41,11 @@ public final class ApplicationLog {
     /** Sets the function that returns the running actor. */
     public void source(Supplier<?> running) {
         source = running;
+    }
+
+    /** Sets the receiver of the errors that the application logs or prints, even if no lines are recorded. */
+    public void onError(Consumer<String> listener) {
+        onError = listener;
     }
 
     /** Starts or stops recording lines. */
@@ -64,6 +77,7 @@ public final class ApplicationLog {
         String line = cause == null ? text : text + ": " + StableText.of((Object) cause);
         if (level.equals("ERROR")) {
             remember(line + "\n");
+            onError.accept(line);
         }
         addFrom(source.get(), level, line);
     }
@@ -80,7 +94,7 @@ public final class ApplicationLog {
     }
 
     /** Keeps printed text or a logged error, even if no lines are recorded. It may explain why a process ends. */
-    public void remember(String text) {
+    private void remember(String text) {
         if (!text.startsWith("\tat ")) {
             recent.append(text, 0, Math.min(text.length(), MAX_RECENT));
         }
@@ -93,6 +107,15 @@ public final class ApplicationLog {
     public List<String> recent() {
         return recent.toString().lines().map(String::strip).map(Secrets::mask)
                 .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith("... ")).toList();
+    }
+
+    /** Takes text that the application has written to a standard stream, whose level is OUT or ERR. */
+    void printed(String level, String text) {
+        remember(text);
+        if (ERROR_LEVEL.matcher(text).find() || level.equals("ERR") && ERROR_WORD.matcher(text).find()) {
+            onError.accept(text);
+        }
+        print(level, text);
     }
 
     /** Adds printed text, line by line. Breaks a line that grows too long. */

@@ -47,9 +47,7 @@ public final class PrintedText extends OutputStream {
         if (log == null) {
             terminal.write(bytes, offset, length);
         } else {
-            String text = new String(bytes, offset, length, charset);
-            log.remember(text);
-            log.print(level, text);
+            log.printed(level, new String(bytes, offset, length, charset));
         }
     }
 

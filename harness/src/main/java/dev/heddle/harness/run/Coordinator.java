@@ -26,7 +26,6 @@ import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -84,6 +83,7 @@ public final class Coordinator implements AutoCloseable {
                     new Execution(new FairEndStrategy(strategy, target.workload(), monitors.goals()), listener);
             execution.run();
             monitors.end();
+            system.executionEnded();
             if (execution.outcome instanceof Outcome.Passed) {
                 end = execution.end();
             }
@@ -178,7 +178,7 @@ public final class Coordinator implements AutoCloseable {
             if (!(result instanceof Outcome.Passed && strategy.fair() && world.fairEnd().isFollowed()) || stuck) {
                 return result;
             }
-            monitors.end();
+            monitors.endRound();
             leftovers = null;
             world.fairEnd().pass();
             strategy = strategy.forNextRound();
@@ -314,13 +314,8 @@ public final class Coordinator implements AutoCloseable {
         return target;
     }
 
-    /** Returns the unmet precondition of each invariant that was never checked, by id. Call it between executions. */
-    public SortedMap<String, String> unjudged() {
-        return monitors.unjudged();
-    }
-
-    /** Returns the number of undecided executions per invariant, omitting zero counts. */
-    public SortedMap<String, Long> undecided() {
+    /** Returns the ids of the invariants that a limit has left undecided in the last execution. */
+    public List<String> undecided() {
         return monitors.undecided();
     }
 

@@ -9,19 +9,18 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Goal;
 import dev.heddle.harness.world.World;
+import java.util.Arrays;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The monitors of the current execution. Also tracks the invariants that had nothing to check in any execution. */
+/** The monitors of the current execution. Also tracks which invariants it has decided. */
 final class Monitors {
     private final List<Invariant> invariants;
     private final World world;
     private final List<Goal> goals;
     private final boolean[] judged;
-    private final long[] cutOffs;
+    private final boolean[] undecided;
     private Monitor[] monitors = {};
     /** The cluster that each monitor reads. */
     private final Cluster[] shown;
@@ -35,7 +34,7 @@ final class Monitors {
         this.invariants = List.copyOf(invariants);
         this.world = world;
         judged = new boolean[invariants.size()];
-        cutOffs = new long[invariants.size()];
+        undecided = new boolean[invariants.size()];
         shown = new Cluster[invariants.size()];
         needsEveryStep = new boolean[invariants.size()];
         goals = IntStream.range(0, invariants.size()).mapToObj(this::goal).toList();
@@ -45,6 +44,8 @@ final class Monitors {
     void begin() {
         monitors = new Monitor[invariants.size()];
         endOfEveryStep = 0;
+        Arrays.fill(judged, false);
+        Arrays.fill(undecided, false);
         for (int i = 0; i < monitors.length; i++) {
             monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
             shown[i] = new ObservedCluster(world.cluster());
@@ -129,18 +130,14 @@ final class Monitors {
     /** Records that a fair end reached its limit of deliveries, which leaves the waiting monitors undecided. */
     void cutOff() {
         for (int i = 0; i < monitors.length; i++) {
-            cutOffs[i] += awaits(i) ? 1 : 0;
+            undecided[i] |= awaits(i);
         }
     }
 
-    /** Returns the number of undecided executions per invariant, omitting zero counts. */
-    SortedMap<String, Long> undecided() {
-        SortedMap<String, Long> counts = new TreeMap<>();
-        for (int i = 0; i < cutOffs.length; i++) {
-            counts.merge(invariants.get(i).id(), cutOffs[i] + invariants.get(i).undecided(), Long::sum);
-        }
-        counts.values().removeIf(count -> count == 0);
-        return counts;
+    /** Returns the ids of the invariants that a limit has left undecided. */
+    List<String> undecided() {
+        return IntStream.range(0, undecided.length).filter(i -> undecided[i]).mapToObj(i -> invariants.get(i).id())
+                .toList();
     }
 
     /** Returns the first violation that monitors see at the end of an execution, or null. */
@@ -167,26 +164,26 @@ final class Monitors {
         }
     }
 
-    /** Records which monitors had something to check. */
-    void end() {
+    /** Records which monitors had something to check in the round that has ended. */
+    void endRound() {
         for (int i = 0; i < monitors.length; i++) {
             boolean blank = shown[i] instanceof ObservedCluster observed && observed.blank();
-            if (monitors[i] != null && !blank && ask(i, true, monitors[i]::judged)) {
-                judged[i] = true;
-                world.port().remark(new Remark(Remark.Topic.CHECKED, invariants.get(i).id()));
+            if (monitors[i] != null) {
+                judged[i] |= !blank && ask(i, true, monitors[i]::judged);
+                undecided[i] |= monitors[i].gaveUp();
             }
         }
     }
 
-    /** Returns the unmet precondition of each invariant that was never checked, by id. */
-    SortedMap<String, String> unjudged() {
-        SortedMap<String, String> needs = new TreeMap<>();
-        for (int i = 0; i < judged.length; i++) {
-            if (!judged[i]) {
-                needs.put(invariants.get(i).id(), invariants.get(i).needs());
+    /** Ends the last round, and remarks on each invariant that had something to check. */
+    void end() {
+        endRound();
+        for (int i = 0; i < monitors.length; i++) {
+            if (undecided[i] || judged[i]) {
+                world.port().remark(new Remark(
+                        undecided[i] ? Remark.Topic.UNDECIDED : Remark.Topic.CHECKED, invariants.get(i).id()));
             }
         }
-        return needs;
     }
 
     private <A> A ask(int monitor, A otherwise, Supplier<A> question) {

@@ -103,6 +103,11 @@ public record NumberedExecution(long seed, long number) {
     /** Runs the execution. */
     public Outcome run(Coordinator coordinator, StrategyFactory factory, FuzzSettings settings, StepListener listener) {
         Strategy strategy = strategy(factory, settings, coordinator, coordinator.options().limits());
-        return coordinator.run(NodeRandom.seedOfExecution(seed, number), strategy, listener);
+        coordinator.world().readiness().firstExecution(number == 0);
+        try {
+            return coordinator.run(NodeRandom.seedOfExecution(seed, number), strategy, listener);
+        } finally {
+            coordinator.world().readiness().firstExecution(false);
+        }
     }
 }

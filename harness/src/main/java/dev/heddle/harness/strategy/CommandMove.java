@@ -55,23 +55,23 @@ final class CommandMove extends Move {
 
     @Override
     public Action at(World world, int i, Rng rng) {
-        String text = text(rng);
-        if (text == null) {
+        Workload.Draw command = draw(rng);
+        if (command == null) {
             return null;
         }
         String client = "c" + (1 + rng.nextInt(clients));
         Node server = serving(client, world);
-        Node receiver = receiver(text, returns(server, rng) ? server : addressees(world).up(i), world, rng);
-        return receiver == null ? null : new Command(client, receiver.name(), text).masked(world);
+        Node receiver = receiver(command, returns(server, rng) ? server : addressees(world).up(i), world, rng);
+        return receiver == null ? null : new Command(client, receiver.name(), command.text()).masked(world);
     }
 
     /** Returns the chosen node if it accepts the command, otherwise a random node that does, or null. */
-    private Node receiver(String text, Node chosen, World world, Rng rng) {
-        if (workload.sends(text, chosen.name())) {
+    private static Node receiver(Workload.Draw command, Node chosen, World world, Rng rng) {
+        if (command.receivers().test(chosen.name())) {
             return chosen;
         }
         List<Node> others = world.nodes().stream()
-                .filter(node -> node.up() && workload.sends(text, node.name()))
+                .filter(node -> node.up() && command.receivers().test(node.name()))
                 .toList();
         return others.isEmpty() ? null : others.get(rng.nextInt(others.size()));
     }
@@ -97,14 +97,14 @@ final class CommandMove extends Move {
         return node != null && node.up() && addressees(world).contains(node) ? node : null;
     }
 
-    private String text(Rng rng) {
-        String text = workload.next(issued, rng);
-        if (text == null) {
+    private Workload.Draw draw(Rng rng) {
+        Workload.Draw command = workload.next(issued, rng);
+        if (command == null) {
             left = 0;
         } else {
             left--;
             issued++;
         }
-        return text;
+        return command;
     }
 }

@@ -117,7 +117,7 @@ public final class FairEndStrategy implements Strategy {
     }
 
     private Action whenIdle(World world) {
-        String probe = workload.probe(earlierProbes + probes);
+        Workload.Draw probe = workload.probe(earlierProbes + probes);
         if ((probe == null || probes > 0) && !deadlines.awaited()) {
             fair = true;
             return null;
@@ -131,8 +131,8 @@ public final class FairEndStrategy implements Strategy {
         if (probe != null && probesLeft > 0) {
             probesLeft--;
             world.census().probesBegin();
-            Node receiver = probed.inTurn(probes++, node -> workload.sends(probe, node.name()));
-            return new Command(Workload.PROBER, receiver.name(), probe).masked(world);
+            Node receiver = probed.inTurn(probes++, node -> probe.receivers().test(node.name()));
+            return new Command(Workload.PROBER, receiver.name(), probe.text()).masked(world);
         }
         Command query = deadlines.query(dueNanos);
         if (query != null) {

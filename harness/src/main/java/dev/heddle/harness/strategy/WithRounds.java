@@ -101,20 +101,15 @@ public final class WithRounds implements Strategy {
         }
 
         @Override
-        public String next(int countInRound, Rng rng) {
-            String text = workload.next(issued, rng);
-            issued += text == null ? 0 : 1;
-            return text;
+        public Draw next(int countInRound, Rng rng) {
+            Draw command = workload.next(issued, rng);
+            issued += command == null ? 0 : 1;
+            return command;
         }
 
         @Override
         public boolean addresses(String node) {
             return workload.addresses(node);
-        }
-
-        @Override
-        public boolean sends(String command, String node) {
-            return workload.sends(command, node);
         }
 
         @Override

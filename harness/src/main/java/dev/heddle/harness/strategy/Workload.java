@@ -1,6 +1,7 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.random.Rng;
+import java.util.function.Predicate;
 
 /** The commands that clients issue, as text. */
 @FunctionalInterface
@@ -12,21 +13,31 @@ public interface Workload {
     Workload NONE = (count, rng) -> null;
 
     /**
-     * Returns the next command.
+     * A command that has been drawn, and is not sent yet.
+     *
+     * @param receivers accepts the names of the nodes that may get the command
+     */
+    record Draw(String text, Predicate<String> receivers) {
+        /** Creates a command that any node may get. */
+        public Draw(String text) {
+            this(text, node -> true);
+        }
+    }
+
+    /**
+     * Returns the next command, or null if there are no more commands.
      *
      * @param count the number of commands issued so far
      * @param rng the strategy's generator
-     * @return the text, or null if there are no more commands
      */
-    String next(int count, Rng rng);
+    Draw next(int count, Rng rng);
 
     /**
-     * Returns a command that a healthy system answers. It is sent to the nodes in turn during a fair end.
+     * Returns a command that a healthy system answers, or null. It is sent to the nodes in turn during a fair end.
      *
      * @param count the number of probes sent so far
-     * @return the text, or null if there is no such command
      */
-    default String probe(int count) {
+    default Draw probe(int count) {
         return null;
     }
 
@@ -35,8 +46,8 @@ public interface Workload {
         return true;
     }
 
-    /** Returns true if clients send this command to a node. By default they send every command to every node. */
-    default boolean sends(String command, String node) {
+    /** Returns true if a command that was sent to one node could certainly have been sent to another instead. */
+    default boolean canRedirect(String command, String from, String to) {
         return true;
     }
 

@@ -21,9 +21,9 @@ public final class WorkloadSample {
                 drawn(() -> workload.probe(draw % COMMANDS_PER_EXECUTION)))).toList();
     }
 
-    private static Stream<String> drawn(Supplier<String> command) {
+    private static Stream<String> drawn(Supplier<Workload.Draw> command) {
         try {
-            return Stream.ofNullable(command.get());
+            return Stream.ofNullable(command.get()).map(Workload.Draw::text);
         } catch (HookError e) {
             // The scenario may allow fewer commands. If an execution draws this command, it reports the error.
             return Stream.empty();

@@ -47,7 +47,7 @@ public record TestFailure(String type, String message, String place, List<String
             return new TestFailure("failure", "", "", List.of(), List.of());
         } else if (thrown instanceof DataRace.DataRaceError error) {
             DataRace race = error.race();
-            return new TestFailure(DataRace.INVARIANT, race.description(), race.places(), race.stacks(), List.of());
+            return new TestFailure(DataRace.INVARIANT, race.description(), race.places(), race.details(), List.of());
         }
         List<Throwable> chain = CauseChain.distinct(thrown);
         Function<Throwable, String> placeOf = one -> places.apply(one.getStackTrace());
@@ -109,6 +109,11 @@ public record TestFailure(String type, String message, String place, List<String
         return new Violation(INVARIANT, List.of(), place.isEmpty() ? type : type + "@" + place,
                 text(type, message) + at(isRace() ? "" : place)
                         + causes.stream().map(", "::concat).collect(Collectors.joining()));
+    }
+
+    /** Returns true if a frame is the failure's {@link #place}. */
+    public boolean isAt(StackTraceElement frame) {
+        return place.equals(frame.getFileName() + ":" + frame.getLineNumber());
     }
 
     /** Returns true if the test has passed its own assertions, but had a data race. */

@@ -78,7 +78,7 @@ final class ClientHistory {
         Node node = response.from().node();
         if (response.operation() != Response.NO_OPERATION && node != null) {
             events.add(new ClientEvent.Answered(
-                    response.operation(), response.client().name(), node.index(), response.text(), response.error()));
+                    response.operation(), response.client().name(), node.index(), response.reply()));
         }
     }
 }

@@ -12,6 +12,7 @@ public final class Readiness {
     private final StepContext context;
     private final List<Node> nodes;
     private boolean reached;
+    private boolean firstExecution;
     private long sinceNanos;
     private long sinceDeliveries;
 
@@ -25,6 +26,16 @@ public final class Readiness {
         reached = ready;
         sinceNanos = context.nowNanos();
         sinceDeliveries = context.deliveries();
+    }
+
+    /** Sets the result of {@link #isFirstExecution}. */
+    public void firstExecution(boolean first) {
+        firstExecution = first;
+    }
+
+    /** Returns true in the first execution of a search, when nothing shows yet that the system can start at all. */
+    public boolean isFirstExecution() {
+        return firstExecution;
     }
 
     public boolean reached() {

@@ -95,6 +95,9 @@ public interface TargetSystem extends AutoCloseable {
         return false;
     }
 
+    /** Called at the end of an execution, while its nodes still run, so that the system can add its remarks. */
+    default void executionEnded() {}
+
     /** Resets the system for a new execution, after every node was stopped. */
     void reset();
 

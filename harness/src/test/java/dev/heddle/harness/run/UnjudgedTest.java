@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.ScheduleReplay;
@@ -40,7 +41,8 @@ class UnjudgedTest {
             for (String script : scripts) {
                 coordinator.run(1, ScheduleReplay.lenient(Script.events(script)), StepListener.NONE);
             }
-            return coordinator.unjudged().keySet();
+            List<String> checked = Remark.Topic.CHECKED.textsIn(coordinator.world().port().takeRemarks());
+            return checked.contains(invariant.id()) ? Set.of() : Set.of(invariant.id());
         }
     }
 

@@ -17,8 +17,8 @@ class CommandMoveTest {
     /** A workload whose clients return to the node that answered yes. */
     private static final Workload ASKING = new Workload() {
         @Override
-        public String next(int count, Rng rng) {
-            return "ask";
+        public Draw next(int count, Rng rng) {
+            return new Draw("ask");
         }
 
         @Override
@@ -81,8 +81,8 @@ class CommandMoveTest {
     void commandsGoOnlyToClientFacingNodes() {
         Workload toN3 = new Workload() {
             @Override
-            public String next(int count, Rng rng) {
-                return "ask";
+            public Draw next(int count, Rng rng) {
+                return new Draw("ask");
             }
 
             @Override
@@ -99,7 +99,7 @@ class CommandMoveTest {
     @Test
     void aWorkloadWithoutLeadersDrawsNothingMore() {
         answer("n3", "yes");
-        CommandMove move = new CommandMove((count, rng) -> "ask", 2).allow(1);
+        CommandMove move = new CommandMove((count, rng) -> new Workload.Draw("ask"), 2).allow(1);
         Rng rng = Rng.ofExecution(7, 0);
         Rng same = Rng.ofExecution(7, 0);
         move.at(bench.world, 0, rng);

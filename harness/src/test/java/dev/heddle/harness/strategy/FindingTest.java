@@ -172,7 +172,7 @@ class FindingTest {
             bench.submit("n2", "j");
             bench.cut("n3", "n1");
             bench.crash("n3");
-            CommandMove commands = new CommandMove((count, rng) -> "go", 1).allow(1000);
+            CommandMove commands = new CommandMove((count, rng) -> new Workload.Draw("go"), 1).allow(1000);
             for (Move move : Mix.draw(RNG, commands,
                     new FuzzSettings(Workload.NONE, 0, 0, Faults.of(network), EVEN))
                     .moves().stream().map(Mix.Weighted::move)

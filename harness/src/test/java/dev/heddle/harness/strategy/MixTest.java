@@ -23,7 +23,7 @@ class MixTest {
     }
 
     private static Mix draw(long seed, FuzzSettings settings) {
-        return Mix.draw(new Rng(seed), new CommandMove((count, rng) -> "go", 1), settings);
+        return Mix.draw(new Rng(seed), new CommandMove((count, rng) -> new Workload.Draw("go"), 1), settings);
     }
 
     private static boolean anyFault(Mix mix) {
@@ -103,6 +103,6 @@ class MixTest {
     void aWorkloadNeedsClients() {
         assertThrows(
                 IllegalArgumentException.class,
-                () -> new FuzzSettings((count, rng) -> "x", 0, -1, Set.of(), Map.of()));
+                () -> new FuzzSettings((count, rng) -> new Workload.Draw("x"), 0, -1, Set.of(), Map.of()));
     }
 }

@@ -147,7 +147,7 @@ class MoveTest {
         bench.crash("n1");
         assertEquals(
                 List.of("command c1 -> n2 go0", "command c1 -> n3 go1"),
-                offers(new CommandMove((count, rng) -> "go" + count, 1).allow(1000), bench));
+                offers(new CommandMove((count, rng) -> new Workload.Draw("go" + count), 1).allow(1000), bench));
     }
 
     @Test

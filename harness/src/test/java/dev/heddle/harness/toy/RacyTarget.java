@@ -59,7 +59,7 @@ public record RacyTarget() implements Target {
 
     @Override
     public Workload workload() {
-        return (count, rng) -> "add";
+        return (count, rng) -> new Workload.Draw("add");
     }
 
     @Override

@@ -29,7 +29,6 @@ import java.util.stream.IntStream;
 public record ToyTarget(
         List<String> nodes, Bug bug, BiConsumer<World, Node> onStart, Supplier<String> claimSuffix,
         Preferences preferences, int settleMillis) implements Target {
-
     public static ToyTarget of(int nodes, Bug bug) {
         List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
         return new ToyTarget(names, bug, (port, node) -> {}, () -> "", Preferences.DEFAULT, 0);
@@ -63,13 +62,13 @@ public record ToyTarget(
     public Workload workload() {
         return new Workload() {
             @Override
-            public String next(int count, Rng rng) {
-                return "put " + count;
+            public Draw next(int count, Rng rng) {
+                return new Draw("put " + count);
             }
 
             @Override
-            public String probe(int count) {
-                return "put probe " + count;
+            public Draw probe(int count) {
+                return new Draw("put probe " + count);
             }
         };
     }

@@ -8,7 +8,6 @@ import java.util.List;
 
 /** No data race: no two threads are in an object that is not thread-safe, or in the state of an actor. */
 final class NoDataRace implements Invariant {
-
     @Override
     public String id() {
         return DataRace.INVARIANT;
@@ -24,7 +23,7 @@ final class NoDataRace implements Invariant {
         return (cluster, acted) -> {
             DataRace race = cluster.race();
             return race == null ? null : new Violation(
-                    id(), List.of(race.node()), race.places(), race.description(), String.join("\n", race.stacks()));
+                    id(), List.of(race.node()), race.places(), race.description(), String.join("\n", race.details()));
         };
     }
 }

@@ -17,11 +17,6 @@ record WithDeadline(Invariant property, Duration within) implements Invariant {
     }
 
     @Override
-    public long undecided() {
-        return property.undecided();
-    }
-
-    @Override
     public String needs() {
         return property.needs();
     }

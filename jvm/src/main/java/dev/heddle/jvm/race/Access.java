@@ -2,6 +2,8 @@ package dev.heddle.jvm.race;
 
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.jvm.rewriting.Handlers;
+import dev.heddle.jvm.rewriting.RewriterOwner;
+import dev.heddle.jvm.rewriting.Scope;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -9,7 +11,6 @@ import java.util.stream.Stream;
 
 /** An operation on memory that a thread is about to make. */
 public sealed interface Access {
-
     /** Returns the object that holds the memory, or null for a static field. */
     Object target();
 
@@ -31,7 +32,6 @@ public sealed interface Access {
      * @param name the declaring class with slashes, a dot, and the name of a field that is not volatile
      */
     record OfField(Object target, String name, boolean writes) implements Access {
-
         @Override
         public boolean conflictsWith(Access other) {
             return other instanceof OfField field && name.equals(field.name) && (writes || field.writes);
@@ -39,7 +39,31 @@ public sealed interface Access {
 
         @Override
         public boolean isHarmful() {
-            return target != null && isActor(target.getClass());
+            return target != null && isActor(target.getClass()) && !isOfLibrary(target.getClass());
+        }
+
+        /** Returns the field as {@code Cart.count}, or an empty text for a captured variable. */
+        public String shortName() {
+            return name.startsWith("scala/runtime/") ? "" : name.substring(name.lastIndexOf('/') + 1);
+        }
+
+        /** Returns true if a library's class declares the field, or a library's trait has made scalac add it. */
+        private boolean isOfLibrary(Class<?> type) {
+            return type != null && (isLibrary(type) && declaresField(type) || isOfLibrary(type.getSuperclass())
+                    || Stream.of(type.getInterfaces()).anyMatch(this::isOfLibrary));
+        }
+
+        private boolean isLibrary(Class<?> type) {
+            return target.getClass().getClassLoader() instanceof RewriterOwner loader
+                    && loader.scope(type.getName()) != Scope.APPLICATION
+                    && !SpecialCase.HOLDS_STATE_OF_ACTOR.appliesTo(type.getName());
+        }
+
+        private boolean declaresField(Class<?> type) {
+            String setter = name.substring(name.lastIndexOf('.') + 1) + "_$eq";
+            return type.isInterface()
+                    ? Stream.of(type.getDeclaredMethods()).anyMatch(method -> method.getName().equals(setter))
+                    : name.startsWith(type.getName().replace('.', '/') + ".");
         }
 
         private static boolean isActor(Class<?> type) {
@@ -49,9 +73,9 @@ public sealed interface Access {
 
         @Override
         public String subject() {
-            return name.startsWith("scala/runtime/")
+            return shortName().isEmpty()
                     ? "a captured variable"
-                    : (isHarmful() ? "the actor's field " : "the field ") + name.substring(name.lastIndexOf('/') + 1);
+                    : (isHarmful() ? "the actor's field " : "the field ") + shortName();
         }
 
         @Override
@@ -62,7 +86,6 @@ public sealed interface Access {
 
     /** An access to an element of an array. */
     record OfElement(Object target, int index, boolean writes) implements Access {
-
         @Override
         public boolean conflictsWith(Access other) {
             return other instanceof OfElement element && index == element.index && (writes || element.writes);
@@ -91,7 +114,6 @@ public sealed interface Access {
      * @param key the first argument if it is an object, or else null
      */
     record OfCall(Object target, Object receiver, String method, Object key) implements Access {
-
         @Override
         public boolean conflictsWith(Access other) {
             if (!(other instanceof OfCall call)) {

@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 /** The rules by which a data race becomes a failure, becomes a remark, or is ignored. */
 public final class RaceReports {
     private final Port port;
-    private final FailingRaces failing;
+    private final ProjectSettings settings;
     private final Set<String> ignoredClasses = new HashSet<>();
     private Consumer<DataRace> onFailure;
 
     /** Creates the rules that the project of a class loader has configured. */
     public RaceReports(Port port, ClassLoader loader) {
         this.port = port;
-        failing = (loader instanceof RewriterOwner own ? own.settings() : ProjectSettings.DEFAULT).failOnRaces();
+        settings = loader instanceof RewriterOwner own ? own.settings() : ProjectSettings.DEFAULT;
         onFailure = port::raced;
     }
 
@@ -37,6 +37,8 @@ public final class RaceReports {
         if (race.sides().stream().allMatch(this::isIgnored)) {
             return;
         }
+        FailingRaces failing =
+                settings.acceptedRaces().contains(race.id()) ? FailingRaces.NONE : settings.failOnRaces();
         if (failing == FailingRaces.ALL || failing == FailingRaces.HARMFUL && race.harmful()) {
             onFailure.accept(race);
         } else {

@@ -1,9 +1,11 @@
 package dev.heddle.minimizer.engine;
 
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.At;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.run.Coordinator;
@@ -16,6 +18,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.strategy.Workload;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
@@ -29,6 +32,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Replays candidates on a target. Opens one system for each size of the cluster, and reuses it. */
 public final class EngineExperiment implements Experiment {
@@ -45,6 +51,7 @@ public final class EngineExperiment implements Experiment {
     private final Watchdog watchdog = new Watchdog(Thread.currentThread(), heartbeat);
     private final FreshExecutions fresh;
     private GuidedReplay replay;
+    private Predicate<Command> plausible = command -> true;
 
     /**
      * @param targets returns the target with a number of nodes, or throws an {@link IllegalArgumentException} if there
@@ -64,11 +71,36 @@ public final class EngineExperiment implements Experiment {
         this.fresh = fresh;
     }
 
+    /**
+     * Refuses the candidates in which a command of a schedule has moved to a node that the scenario may not have named
+     * for it. Returns this experiment.
+     */
+    public EngineExperiment keepingReceiversOf(Schedule original, Workload workload) {
+        List<Command> sent = commands(original).toList();
+        Map<String, List<Command>> byText = sent.stream().collect(Collectors.groupingBy(Command::text));
+        plausible = command -> {
+            Predicate<Command> redirected = known -> known.node().equals(command.node())
+                    || workload.canRedirect(known.text(), known.node(), command.node());
+            // Renaming a node can change the text too, and then any command may have been the original.
+            return byText.containsKey(command.text())
+                    ? byText.get(command.text()).stream().anyMatch(redirected)
+                    : sent.stream().allMatch(redirected);
+        };
+        return this;
+    }
+
+    private static Stream<Command> commands(Schedule schedule) {
+        return schedule.events().stream().map(At::plain).filter(Command.class::isInstance).map(Command.class::cast)
+                .filter(command -> !command.client().equals(Workload.PROBER));
+    }
+
     @Override
     public Execution run(Candidate candidate) {
         Header header = candidate.schedule().header();
         replay = new GuidedReplay(candidate);
-        if (header.timing().simulated()) {
+        if (!commands(candidate.schedule()).allMatch(plausible)) {
+            return null;
+        } else if (header.timing().simulated()) {
             return run(header, any -> ScheduleReplay.lenient(candidate.schedule().events()));
         }
         Strategy skipping = fairEnds.skippingKnown(replay, header);

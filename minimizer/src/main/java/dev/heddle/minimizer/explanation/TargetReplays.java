@@ -12,7 +12,6 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.minimizer.EventShape;
 import java.util.List;
-import java.util.Map;
 
 /** The replays of a target. A variant must not pass only because it ends early, or skips a command or a fault. */
 record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Replays {
@@ -36,8 +35,7 @@ record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Re
     @Override
     public boolean passes(Schedule schedule, StepListener listener) {
         ScheduleReplay replay = ScheduleReplay.lenient(schedule.events());
-        Map<String, Long> undecided = Map.copyOf(coordinator.undecided());
-        return run(schedule, replay, listener) instanceof Outcome.Passed && undecided.equals(coordinator.undecided())
+        return run(schedule, replay, listener) instanceof Outcome.Passed && coordinator.undecided().isEmpty()
                 && coordinator.world().readiness().reached() && coordinator.end() != ExecutionEnd.DELIVERY_LIMIT
                 && replay.skipped().stream().map(number -> At.plain(schedule.events().get(number - 1)))
                         .allMatch(event -> !EventShape.external(event) || event.line().matches("(recover|heal) .*"));

@@ -24,6 +24,7 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.Corpus;
+import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,6 +64,9 @@ public final class CheckSettings implements Check {
     private int jobs = 1;
     private Path corpus = Path.of("src", "test", "heddle");
     private Path only;
+
+    /** The schedule that a setting names for all tests of the build, or null. */
+    private Path ofBuild;
 
     @Override
     public CheckSettings seed(long value) {
@@ -222,7 +226,7 @@ public final class CheckSettings implements Check {
         property.apply("heddle.faults").ifPresent(value -> faults = List.of(value.split(",")));
         property.apply("heddle.latency").ifPresent(this::latency);
         property.apply("heddle.beginsAt").ifPresent(this::beginsAt);
-        property.apply("heddle.schedule").ifPresent(this::schedule);
+        property.apply("heddle.schedule").ifPresent(file -> ofBuild = Path.of(file));
         return this;
     }
 
@@ -230,8 +234,8 @@ public final class CheckSettings implements Check {
     public void check(ScenarioSupplier scenario) {
         ScenarioName name = ScenarioName.of(scenario);
         overriddenBy(System::getProperty);
-        Verdict verdict = Verdict.ofCaller(name.method());
-        for (TestCase one : cases(name, scenario.getClass(), verdict)) {
+        CallingTest test = CallingTest.ofCaller(name.method());
+        for (TestCase one : cases(name, scenario.getClass(), test)) {
             try {
                 one.run();
             } catch (StaleScheduleException stale) {
@@ -245,19 +249,44 @@ public final class CheckSettings implements Check {
      *
      * @param caller a class whose loader finds the application
      */
-    public List<TestCase> cases(ScenarioName scenario, Class<?> caller, Verdict verdict) {
+    public List<TestCase> cases(ScenarioName scenario, Class<?> caller, CallingTest test) {
         SimulatedJvm.requireOutside("searches a scenario", "simulations cannot be nested, so run it as a plain test");
         LoadedScenario loaded = new LoadedScenario(scenario.id(), caller);
         Corpus schedules = new Corpus(corpus, scenario::isNamedBy);
         List<TestCase> cases = new ArrayList<>();
-        for (Path file : only == null ? schedules.schedules() : List.of(only)) {
-            String name = only == null ? schedules.name(file) : String.valueOf(file.getFileName());
-            cases.add(new TestCase(name, new CorpusCase(name, file, scenario, loaded, verdict), verdict));
+        Path single = isOwn(ofBuild, scenario, caller) ? ofBuild : only;
+        for (Path file : single == null ? schedules.schedules() : List.of(single)) {
+            String name = single == null ? schedules.name(file) : String.valueOf(file.getFileName());
+            cases.add(new TestCase(name, new CorpusCase(name, file, scenario, loaded, test), test));
         }
-        if (only == null) {
-            cases.add(new TestCase(nameOfSearch(), new FuzzCase(this, scenario, loaded, verdict), verdict));
+        if (single == null) {
+            cases.add(new TestCase(nameOfSearch(), new FuzzCase(this, scenario, loaded, test), test));
+            new Corpus(corpus, target -> ScenarioName.isOrphan(target, caller.getClassLoader())).schedules()
+                    .forEach(file -> Corpus.targetOf(file).ifPresent(
+                            target -> cases.add(new TestCase(schedules.name(file), () -> orphan(file, target), test))));
         }
         return cases;
+    }
+
+    /**
+     * Returns false for null, and for the schedule of another test. This scenario is then checked as usual, so that a
+     * variable that was left in a shell cannot make it pass.
+     */
+    private static boolean isOwn(Path schedule, ScenarioName scenario, Class<?> caller) {
+        if (schedule == null) {
+            return false;
+        }
+        String target = ScheduleFile.read(schedule.toString()).schedule().header().target();
+        if (scenario.isNamedBy(target) || ScenarioName.isOrphan(target, caller.getClassLoader())) {
+            return true;
+        }
+        TestLog.print(schedule + " belongs to " + target + ", so " + scenario.id() + " is checked as usual");
+        return false;
+    }
+
+    private static void orphan(Path schedule, String target) {
+        throw new UsageException(schedule + " is never replayed, because there is no scenario " + target
+                + "; correct its target, or delete it; if it is another module's, give each module its own corpus");
     }
 
     private String nameOfSearch() {

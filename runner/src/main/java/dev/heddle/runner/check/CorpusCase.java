@@ -3,6 +3,7 @@ package dev.heddle.runner.check;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 
@@ -11,22 +12,21 @@ import java.nio.file.Path;
  *
  * @param name the path in the corpus
  */
-record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario loaded, Verdict verdict)
+record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario loaded, CallingTest test)
         implements Runnable {
-
     @Override
     public void run() {
         Schedule schedule = ScheduleFile.read(file.toString()).schedule();
         Header header = schedule.header();
         if (!scenario.isNamedBy(header.target())) {
-            throw new StaleScheduleException(file + " belongs to " + header.target() + ", this test checks "
-                    + scenario.id());
+            throw new UsageException(file + " belongs to " + header.target() + ", but this test checks " + scenario.id()
+                    + "; name a schedule of this scenario, or correct the schedule's target");
         }
-        try (TestLog log = new TestLog(verdict.method(), "loading the scenario")) {
-            verdict.announce(name + ": ", loaded.judge(source -> {
+        try (TestLog log = new TestLog(test.method(), "loading the scenario")) {
+            test.announce(name + ": ", loaded.judge(source -> {
                 ResolvedTarget target = CheckSettings.open(source, header);
                 log.begins("replaying " + name);
-                return new ScheduleJudge(file, schedule, target, verdict.replay(file)).judge();
+                return new ScheduleJudge(file, schedule, target, test.replay(file)).judge();
             }));
         }
     }

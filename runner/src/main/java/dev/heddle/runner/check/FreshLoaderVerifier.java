@@ -14,13 +14,13 @@ import java.nio.file.Path;
 /** Verifies schedules with newly loaded classes. */
 final class FreshLoaderVerifier implements Verifier {
     private final LoadedScenario scenario;
-    private final Verdict verdict;
+    private final CallingTest test;
     /** Null until the first find. */
     private TargetFactory factory;
 
-    FreshLoaderVerifier(LoadedScenario scenario, Verdict verdict) {
+    FreshLoaderVerifier(LoadedScenario scenario, CallingTest test) {
         this.scenario = scenario;
-        this.verdict = verdict;
+        this.test = test;
     }
 
     @Override
@@ -33,6 +33,9 @@ final class FreshLoaderVerifier implements Verifier {
             if (outcome instanceof Outcome.Violated violated
                     && violated.violation().sameShape(schedule.header().violation())) {
                 return Verification.CONFIRMED;
+            } else if (outcome instanceof Outcome.Rejected rejected && rejected.uncontrolled().exceedsLimit()) {
+                // The limit depends on the machine, so it says nothing against the violation.
+                return Verification.NONE;
             }
             return outcome instanceof Outcome.Rejected rejected
                     ? new Verification(Status.REJECTED, rejected.uncontrolled().what())
@@ -44,6 +47,6 @@ final class FreshLoaderVerifier implements Verifier {
 
     @Override
     public String command(Path file) {
-        return verdict.replay(file);
+        return test.replay(file);
     }
 }

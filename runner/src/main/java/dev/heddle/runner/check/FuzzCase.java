@@ -14,28 +14,28 @@ import java.nio.file.Path;
 
 /** Runs random executions of the scenario. A violation is saved, verified and minimized. */
 record FuzzCase(CheckSettings check, ScenarioName scenario, LoadedScenario loaded,
-        Verdict verdict) implements Runnable {
+        CallingTest test) implements Runnable {
     @Override
     public void run() {
-        try (TestLog log = new TestLog(verdict.method(), "loading the scenario")) {
-            verdict.announce("", loaded.judge(source -> search(source, log)));
+        try (TestLog log = new TestLog(test.method(), "loading the scenario")) {
+            test.announce("", loaded.judge(source -> search(source, log)));
         }
     }
 
     private CaseResult search(TargetSource source, TestLog log) {
         ResolvedTarget target = check.open(source, scenario);
         CampaignOptions options = check.campaign(target);
-        RunContext context = new RunContext(log, RunControl.NONE, new FreshLoaderVerifier(loaded, verdict));
+        RunContext context = new RunContext(log, RunControl.NONE, new FreshLoaderVerifier(loaded, test));
         RunFiles files = RunFiles.in(folder(), options.header(), log::note);
         FuzzRun.Plan plan = new FuzzRun.Plan(options, false, check.minimizeNanos(), Distribution.NONE);
         FuzzResult result = new FuzzRun(context, target, files, plan).run();
-        CaseResult judged = new SearchJudge(check.corpus(), false, verdict::replay)
+        CaseResult judged = new SearchJudge(check.corpus(), false, test::replay)
                 .judge(result, target, new CampaignFile(result).saveIn(files));
         return result.report() == null || result.primary().isEmpty() ? judged : judged.shownIn(result.report());
     }
 
     /** Returns the test's folder below the output folder of the build. */
     private Path folder() {
-        return BuildTool.present().output().resolve("heddle").resolve(verdict.testClass() + "." + verdict.method());
+        return BuildTool.present().output().resolve("heddle").resolve(test.testClass() + "." + test.method());
     }
 }

@@ -15,7 +15,7 @@ public final class PropertyNames {
     /** The known names, including the Maven plugin's {@code schedules}, which looks like a typo. */
     private static final List<String> NAMES = List.of(
             "seed", "executions", "time", "minimizeTime", "jobs", "faults", "latency", "beginsAt", "schedule",
-            "schedules", "test", "testCommand", "share", "writeKnownFlaky");
+            "schedules", "test", "testCommand", "share", "writeKnownFlaky", "acceptUnsupported");
     /** The scenario-specific settings, which cannot be overridden globally. */
     private static final List<String> FIXED =
             List.of("nodes", "network", "timing", "bugs", "options", "invariants", "strategy", "corpus");

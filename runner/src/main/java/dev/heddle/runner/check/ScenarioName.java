@@ -8,6 +8,7 @@ import dev.heddle.runner.UsageException;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The class and method that define a scenario.
@@ -74,6 +75,23 @@ public record ScenarioName(String type, String method) {
     /** Returns true if a schedule's target is this scenario. A class with one scenario is named without a method. */
     boolean isNamedBy(String target) {
         return target.equals(id()) || target.equals(type) || method.isEmpty() && target.startsWith(type + "#");
+    }
+
+    /**
+     * Returns true if a schedule's target is meant to be a scenario, but a loader has no such scenario. The targets of
+     * existing tests contain a colon, and those of the command line are lower-case words.
+     */
+    static boolean isOrphan(String target, ClassLoader loader) {
+        ScenarioName name = parse(target);
+        if (name.type.contains(":") || name.type.matches("[a-z][a-z0-9-]*")) {
+            return false;
+        }
+        try {
+            Set<String> methods = ScenarioMethods.of(Class.forName(name.type, false, loader)).keySet();
+            return name.method.isEmpty() ? methods.isEmpty() : !methods.contains(name.method);
+        } catch (ClassNotFoundException | LinkageError missing) {
+            return true;
+        }
     }
 
     String simpleName() {

@@ -7,6 +7,7 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -67,8 +68,10 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         } else if (result.outcome() instanceof Outcome.Faulty faulty) {
             throw new UsageException(faulty.error().getMessage(), faulty.error());
         }
-        return CaseResult.passed(
-                result.undecided().stream().map(id -> id + " is undecided (a limit was reached)").toList());
+        Verdict verdict = result.verdict();
+        return verdict.passed() ? CaseResult.passed(List.of()) : CaseResult.failed(
+                List.of(verdict.reason(), "  when " + file + " is replayed" + how), List.of(),
+                CaseResult.replaying(command));
     }
 
     private static String pending(Divergence divergence) {

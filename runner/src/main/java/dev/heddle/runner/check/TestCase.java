@@ -8,7 +8,7 @@ import dev.heddle.runner.UsageException;
  *
  * @param name the name for reports and IDEs
  */
-public record TestCase(String name, Runnable work, Verdict verdict) {
+public record TestCase(String name, Runnable work, CallingTest test) {
     /**
      * Runs the case. Strips Heddle's stack frames from errors in the scenario or the settings.
      *
@@ -19,7 +19,7 @@ public record TestCase(String name, Runnable work, Verdict verdict) {
         try {
             work.run();
         } catch (UsageException | HookError mistake) {
-            throw verdict.mistake(mistake);
+            throw test.mistake(mistake);
         }
     }
 }

@@ -23,6 +23,7 @@ import dev.heddle.runner.MinimizedFind.Other;
 import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.Verification;
+import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +38,6 @@ import java.util.stream.Stream;
 
 /** The page about a whole search: one find of each kind, and what the search has covered. */
 public record CampaignFile(FuzzResult result) {
-
     /** Saves the page, and the file for JaCoCo's tools. Returns the page, or null if it could not be written. */
     public Path saveIn(RunFiles files) {
         if (!result.code().sources().isEmpty()) {
@@ -60,7 +60,7 @@ public record CampaignFile(FuzzResult result) {
                 + " \u00b7 seed " + header.seed() + " \u00b7 strategy " + result.options().strategy().id();
         List<Kind> kinds = result.finds().stream().map(this::kind).toList();
         CampaignPage page = new CampaignPage(subject, figures(), kinds, sections());
-        return kinds.isEmpty() && result.unchecked().everything() ? page.html("Nothing was checked") : page.html();
+        return kinds.isEmpty() && result.exit() != ExitCode.OK ? page.html("Too little was checked") : page.html();
     }
 
     private List<Section> sections() {

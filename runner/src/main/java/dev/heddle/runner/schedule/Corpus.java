@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,21 +30,25 @@ public record Corpus(Path folder, Predicate<String> target) {
         }
     }
 
+    /** Returns the target that a schedule names, without parsing its events. */
+    public static Optional<String> targetOf(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines()
+                    .takeWhile(line -> !line.isEmpty())
+                    .filter(line -> line.startsWith("target:"))
+                    .map(line -> line.substring("target:".length()).strip())
+                    .findFirst();
+        } catch (IOException e) {
+            throw new UsageException(file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
     /** Returns the path of a schedule within the folder. */
     public String name(Path schedule) {
         return folder.relativize(schedule).toString().replace('\\', '/');
     }
 
     private boolean isOurs(Path file) {
-        try {
-            List<String> targets = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines()
-                    .takeWhile(line -> !line.isEmpty())
-                    .filter(line -> line.startsWith("target:"))
-                    .map(line -> line.substring("target:".length()).strip())
-                    .toList();
-            return targets.isEmpty() || targets.stream().anyMatch(target);
-        } catch (IOException e) {
-            throw new UsageException(file + " cannot be read: " + e.getMessage(), e);
-        }
+        return targetOf(file).map(target::test).orElse(true);
     }
 }

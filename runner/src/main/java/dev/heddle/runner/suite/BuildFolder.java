@@ -6,6 +6,7 @@ import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.BuildTool;
 import dev.heddle.runner.check.TestLog;
+import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -40,7 +41,7 @@ record BuildFolder(Path path) {
     void begin(Share share, Set<String> classNames) {
         save(share, classNames.stream().collect(Collectors.toMap(name -> name,
                 name -> List.of(new TestVerdict(name, TestProgress.FIXTURE, TestVerdict.Kind.FAILED,
-                        new TestVerdict.Executions(0, 0, null, 0, false),
+                        TestVerdict.Executions.NONE,
                         "has no result, because its run has not ended", List.of(), null)))));
     }
 
@@ -61,8 +62,9 @@ record BuildFolder(Path path) {
                 all.sort(Comparator.comparing(TestVerdict::className));
                 new SuiteResults(share, all).write(path);
                 SuiteReports reports = new SuiteReports(all, path);
-                reports.writeMarkdown(false);
-                return "all results: " + reports.writePage();
+                Verdict verdict = reports.verdict(share.isShard(), EmbeddedSuite.ACCEPT);
+                reports.writeMarkdown(verdict);
+                return "all results: " + reports.writePage(verdict);
             }));
         } catch (UsageException e) {
             TestLog.print("the summary is not written: " + e.getMessage());

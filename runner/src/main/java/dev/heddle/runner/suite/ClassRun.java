@@ -113,7 +113,7 @@ final class ClassRun {
                 Stream.of("this is a bug in Heddle; please report it with these lines:"),
                 new UncontrolledBehavior("", "", cause).stack().stream()).toList();
         return new TestVerdict(selection.className(), TestProgress.FIXTURE, TestVerdict.Kind.FAILED,
-                new TestVerdict.Executions(0, 0, null, 0, false),
+                TestVerdict.Executions.NONE,
                 "cannot be run: " + (cause instanceof UsageException ? cause.getMessage() : cause), details, null);
     }
 }

@@ -39,6 +39,7 @@ final class ClassSearch {
 
     private final SuiteOptions options;
     private final BooleanSupplier stopped;
+    private final FailureSignatures signatures;
     private final Map<String, TestTally> tallies = new LinkedHashMap<>();
 
     /** The names by which the framework can select tests, in order. */
@@ -84,6 +85,7 @@ final class ClassSearch {
         this.stopped = stopped;
         this.selection = selection;
         this.options = options;
+        signatures = new FailureSignatures(options.classes());
     }
 
     Outlook outlook() {
@@ -201,6 +203,8 @@ final class ClassSearch {
                 } else if (options.plan().executions() == 0) {
                     throw new UsageException("the schedule is about the test '" + test + "', which "
                             + subject.className() + " does not have; correct its target");
+                } else {
+                    remarks.add(Orphans.remark(subject.className() + "#" + test));
                 }
             }
         }
@@ -340,6 +344,7 @@ final class ClassSearch {
     }
 
     private TestTally tally(String test) {
-        return tallies.computeIfAbsent(test, any -> new TestTally());
+        return tallies.computeIfAbsent(test, any -> new TestTally(trial -> signatures.of(trial, test),
+                signature -> options.known().lists(selection.className() + "#" + test, signature)));
     }
 }

@@ -41,7 +41,8 @@ final class ClassVerdicts {
     private final Set<String> comparable = new LinkedHashSet<>();
 
     private final Set<String> overLimit = new HashSet<>();
-    private final Map<String, Explained> explained = new HashMap<>();
+    /** The explanations by the name of a test and the signature of its failure. */
+    private final Map<List<String>, Explained> explained = new HashMap<>();
     private TestExecutor executor;
     private boolean repeatable = true;
     private double secondsPerTest;
@@ -84,7 +85,13 @@ final class ClassVerdicts {
         List<TestVerdict> verdicts = new ArrayList<>(sound ? List.of() : List.of(fixture));
         tallies.forEach((test, tally) -> {
             TestVerdict own = verdict(test, tally);
-            verdicts.add(sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own, tally));
+            if (sound && !ofFixture.skipped && tally.isEmpty()) {
+                verdicts.add(of(test, Kind.FAILED, tally, "has no result, although it was not skipped",
+                        List.of("fix: look for an earlier test that ends the run; run this test alone to check it")));
+            } else {
+                verdicts.add(
+                        sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own, tally));
+            }
         });
         // Each test runs with the fixture, so comparing any test would run a rejected fixture for real.
         comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
@@ -129,19 +136,19 @@ final class ClassVerdicts {
     }
 
     private TestVerdict failure(String test, TestTally tally) {
-        Explained cause = explained.computeIfAbsent(test, any -> explain(test, tally));
+        Explained cause = explained.computeIfAbsent(List.of(test, tally.signature), any -> explain(test, tally));
         if (cause.diagnosis() != null) {
             return failure(test, tally, cause.diagnosis(), cause.schedule());
         }
         repeatable = false;
         List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
         details.add("fix: look for state that outlives an execution, such as a static field of Akka, Scala or Mockito");
-        return of(test, isKnown(test) ? Kind.KNOWN : Kind.FLAKY, tally,
+        return of(test, isKnown(tally) ? Kind.KNOWN : Kind.FLAKY, tally,
                 "failed once, but not when the same order was replayed", details);
     }
 
-    private boolean isKnown(String test) {
-        return files.options().known().growing() || files.options().known().lists(name(test));
+    private boolean isKnown(TestTally tally) {
+        return files.options().known().growing() || tally.isListed();
     }
 
     private Explained explain(String test, TestTally tally) {
@@ -152,7 +159,7 @@ final class ClassVerdicts {
             // Each replay would use up the limit again.
             overLimit.add(test);
             return unexplained;
-        } else if (tally.kept && tally.passing != null && files.options().known().lists(name(test))) {
+        } else if (tally.kept && tally.passing != null && tally.isListed()) {
             return unexplained;
         }
         boolean repeats = stopped.getAsBoolean() || executor.replay(tally.failing.order(), test).failed(test);
@@ -172,7 +179,7 @@ final class ClassVerdicts {
 
     /** Searches without a time limit if the test is known to be flaky, because the result then decides its outcome. */
     private boolean passesSomehow(String test, TestTally tally) {
-        return tally.passing != null || isKnown(test) && !stopped.getAsBoolean()
+        return tally.passing != null || isKnown(tally) && !stopped.getAsBoolean()
                 && Diagnosis.passesInSomeOrder(executor, test, tally, files.options());
     }
 
@@ -188,6 +195,10 @@ final class ClassVerdicts {
                         .replaceAll(owner -> Matcher.quoteReplacement(Sentences.name(owner.group())))));
         details.addAll(passes ? diagnosis.lines() : List.of());
         Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
+        if (!isKnown(tally) && files.options().known().lists(name(test))) {
+            details.add(files.options().known().file() + " lists this test, but not its failure with " + tally.signature
+                    + "; fix that failure, or write the list again");
+        }
         // The plain runtime does not look for races, so its result would say nothing.
         if (!passes && tally.rejection == null && tally.executions > 0 && !failing.failures().get(test).isRace()) {
             comparable.add(test);
@@ -195,7 +206,7 @@ final class ClassVerdicts {
         String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);
         Path page = diagnosis.failing() == null ? null : files.savePage(test, diagnosis, replay, executor::source);
         boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
-        Kind outcome = passes && isKnown(test) ? Kind.KNOWN : flaky ? Kind.FLAKY : Kind.FAILED;
+        Kind outcome = passes && isKnown(tally) ? Kind.KNOWN : flaky ? Kind.FLAKY : Kind.FAILED;
         return new TestVerdict(selection.className(), test, outcome, executions(tally), frequency(tally, passes),
                 details, new TestVerdict.Saved(schedule, page, replay));
     }
@@ -216,6 +227,6 @@ final class ClassVerdicts {
 
     private TestVerdict.Executions executions(TestTally tally) {
         return new TestVerdict.Executions(
-                tally.executions, tally.failures, tally.firstFailed, secondsPerTest, tally.neglected);
+                tally.executions, tally.failures, tally.firstFailed, secondsPerTest, tally.neglected, tally.signatures);
     }
 }

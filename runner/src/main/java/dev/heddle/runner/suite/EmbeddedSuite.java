@@ -8,10 +8,12 @@ import dev.heddle.runner.RunControl;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.BuildTool;
+import dev.heddle.runner.check.CallingTest;
 import dev.heddle.runner.check.PropertyNames;
 import dev.heddle.runner.check.TestLog;
-import dev.heddle.runner.check.Verdict;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.verdict.Verdict;
 import java.lang.ref.Cleaner;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -27,16 +29,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Runs existing tests within the JVM of a build tool or an IDE, so that breakpoints work.
  *
  * <p>The properties {@code heddle.executions}, {@code time}, {@code seed}, {@code beginsAt}, {@code jobs},
- * {@code share}, {@code writeKnownFlaky} and {@code schedule}, or their environment variables, have the meaning of the
- * options of {@code heddle test}. A build that runs Heddle in a task of its own sets {@code heddle.testCommand} to the
- * command that runs the class {@code %s} in that task.
+ * {@code share}, {@code writeKnownFlaky}, {@code acceptUnsupported} and {@code schedule}, or their environment
+ * variables, have the meaning of the options of {@code heddle test}. A build that runs Heddle in a task of its own sets
+ * {@code heddle.testCommand} to the command that runs the class {@code %s} in that task.
  */
 public final class EmbeddedSuite {
+    /** The setting that accepts unsupported tests. */
+    static final String ACCEPT = "-Dheddle.acceptUnsupported=true, or HEDDLE_ACCEPTUNSUPPORTED=true to the environment";
     /**
      * The idle executors, by the loaders of their tests. They are kept, because loading takes longer than most tests.
      * They do not refer to their keys, so the entries go when a build tool has compiled the tests again.
@@ -53,10 +58,10 @@ public final class EmbeddedSuite {
     }
 
     /**
-     * Returns the verdicts of some tests. Returns none if a schedule of another class is to be replayed.
+     * Returns the verdicts of some tests. A setting that names the schedule of another class does not apply to them.
      *
-     * <p>These verdicts replace the build's ordinary run. So a rejected test runs on the plain runtime, and gets that
-     * result.
+     * <p>These verdicts replace the build's ordinary run. So an unsupported test that the user accepts runs without
+     * Heddle, and gets that result.
      *
      * @param tests the names of the tests; empty for all
      * @param executions the number of orders, unless a setting replaces it
@@ -69,7 +74,7 @@ public final class EmbeddedSuite {
     }
 
     /**
-     * Runs the rejected ones among some verdicts on the plain runtime, and gives them that result.
+     * Runs the accepted unsupported tests among some verdicts without Heddle, and gives them that result.
      *
      * @param tests the names of the tests that the build has selected; empty for all
      */
@@ -85,7 +90,8 @@ public final class EmbeddedSuite {
     /** Like {@link #judge}, but leaves the rejected tests as they are. */
     public static List<TestVerdict> simulate(
             Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
-        return simulate(Map.of(type, tests), executions, new Settings(settings), new SuiteRun.Verdicts() {});
+        return simulate(Map.of(type, tests), executions, new Settings(settings).ofSingle(type),
+                new SuiteRun.Verdicts() {});
     }
 
     /** Returns true if a class belongs to another part of the run, or if only one schedule is to be replayed. */
@@ -99,7 +105,7 @@ public final class EmbeddedSuite {
      * summary is written before the last result is complete.
      *
      * @param classes the names of the selected tests by their classes, in order; no names stand for all tests
-     * @return the future result of {@link #judge} for each class; empty for a class of another part of the run
+     * @return the future verdicts of each class; empty for a class of another part of the run
      */
     public static Map<Class<?>, CompletableFuture<List<TestVerdict>>> judgeAll(
             Map<Class<?>, List<String>> classes, UnaryOperator<String> settings) {
@@ -130,7 +136,7 @@ public final class EmbeddedSuite {
             @Override
             public void ofClass(String className, List<TestVerdict> verdicts) {
                 Class<?> type = own.get(className);
-                judged.put(className, withRejectedTestsRun(type, classes.get(type), verdicts));
+                judged.put(className, verdicts);
                 // The build must not end with the last class, because the files are written later.
                 if (judged.size() < classes.size()) {
                     receiver.accept(type, judged.get(className));
@@ -155,6 +161,7 @@ public final class EmbeddedSuite {
         Queue<TestExecutor> idle = IDLE.computeIfAbsent(first.getClassLoader(), EmbeddedSuite::closedWith);
         try (TestLog log = new TestLog(classes.size() == 1 ? first.getSimpleName() : "tests", "starting")) {
             List<TestVerdict> verdicts = new SuiteRun(options, log, RunControl.NONE, idle)
+                    .acceptingUnsupported(settings.isOn("acceptUnsupported"))
                     .run(selected, settings.positive("jobs", Runtime.getRuntime().availableProcessors()), receiver);
             if (options.known().growing()) {
                 log.note(BuildFolder.present().update(options.known(), verdicts));
@@ -169,10 +176,43 @@ public final class EmbeddedSuite {
         return executors;
     }
 
-    /** Returns the error with which a framework reports a flaky or failed test. */
+    /**
+     * Returns the error for a whole run that has not passed, although no test that the build knows has failed.
+     *
+     * @param reported the verdicts that the build has got
+     * @param unreported the verdicts of other tests, which the setting for unsupported tests has not been applied to
+     */
+    public static Optional<AssertionError> failure(
+            List<TestVerdict> reported, List<TestVerdict> unreported, UnaryOperator<String> properties) {
+        Settings settings = new Settings(properties);
+        List<TestVerdict> others =
+                unreported.stream().map(one -> one.accepting(settings.isOn("acceptUnsupported"))).toList();
+        Verdict verdict = new SuiteReports(Stream.concat(reported.stream(), others.stream()).toList(),
+                BuildFolder.present().path()).verdict(settings.share().isShard(), ACCEPT);
+        return verdict.passed() || reported.stream().anyMatch(TestVerdict::failsBuild)
+                ? Optional.empty()
+                : Optional.of(error(
+                        Stream.concat(Stream.of(verdict.reason()), others.stream().map(TestVerdict::headline))
+                                .toList()));
+    }
+
+    /** Returns the lines about a test. Those of an unsupported test say how to accept it. */
+    public static List<String> lines(TestVerdict verdict) {
+        return verdict.outcome() == TestVerdict.Kind.REJECTED
+                ? Stream.concat(verdict.lines().stream(), Stream.of("  " + Verdict.howToAccept(ACCEPT))).toList()
+                : verdict.lines();
+    }
+
+    private static AssertionError error(List<String> lines) {
+        AssertionError error = new AssertionError(String.join(System.lineSeparator(), lines));
+        error.setStackTrace(new StackTraceElement[0]);
+        return error;
+    }
+
+    /** Returns the error with which a framework reports a test that {@linkplain TestVerdict#failsBuild fails}. */
     public static AssertionError failure(TestVerdict verdict) {
-        AssertionError error = new AssertionError(String.join(System.lineSeparator(), verdict.lines()));
-        error.setStackTrace(Verdict.ofMethod(verdict.className(), verdict.test()).stack());
+        AssertionError error = error(lines(verdict));
+        error.setStackTrace(CallingTest.ofMethod(verdict.className(), verdict.test()).stack());
         return error;
     }
 
@@ -191,7 +231,7 @@ public final class EmbeddedSuite {
         Path corpus = Path.of(SuiteOptions.CORPUS);
         KnownFlaky known = only.isPresent() ? KnownFlaky.NONE
                 : KnownFlaky.read(corpus,
-                        settings.get("writeKnownFlaky").filter(on -> !on.equals("false")).isPresent());
+                        settings.isOn("writeKnownFlaky"));
         return new SuiteOptions(TestClasses.of(classes.iterator().next()), plan,
                 only.map(List::of).orElseGet(() -> SuiteOptions.corpus(corpus)), known,
                 BuildFolder.present().path(), file -> replayCommand(file, classes, settings));
@@ -208,11 +248,38 @@ public final class EmbeddedSuite {
                 .orElseGet(() -> BuildTool.present().replay(testClass, "*", schedule));
     }
 
-    /** @param properties returns the value of a property, or null */
-    private record Settings(UnaryOperator<String> properties) {
+    /**
+     * @param properties returns the value of a property, or null
+     * @param ignored the names of the settings that do not apply
+     */
+    private record Settings(UnaryOperator<String> properties, Set<String> ignored) {
+        Settings(UnaryOperator<String> properties) {
+            this(properties, Set.of());
+        }
+
+        /**
+         * Returns the settings for a class that replaces its ordinary run. It would pass without running if it waited
+         * for the schedule of another class.
+         */
+        Settings ofSingle(Class<?> type) {
+            boolean foreign = get("schedule").map(file -> ScheduleFile.read(file).schedule())
+                    .filter(schedule -> !TestSource.names(schedule.header().target())
+                            || !SuiteOptions.subject(schedule).className().equals(type.getName()))
+                    .isPresent();
+            return foreign ? new Settings(properties, Set.of("schedule")) : this;
+        }
+
+        boolean isOn(String name) {
+            String value = get(name).orElse("false");
+            if (!value.matches("true|false|")) {
+                throw new UsageException("heddle." + name + " must be true or false, was '" + value + "'");
+            }
+            return !value.equals("false");
+        }
         /** @param name the name of a property without {@code heddle.} */
         Optional<String> get(String name) {
-            return PropertyNames.setting("heddle." + name, properties, System.getenv());
+            return PropertyNames.setting("heddle." + name, properties, System.getenv())
+                    .filter(any -> !ignored.contains(name));
         }
 
         Share share() {

@@ -105,17 +105,17 @@ final class PlainResults {
     }
 
     /**
-     * Gives each rejected test its result on the plain runtime, for builds that have no other run of their tests.
+     * Gives each accepted unsupported test its result without Heddle, for builds that have no other run of the test.
      *
      * @param selected the tests that the build has selected. They all run if the fixture was rejected before the
      *     framework named any test.
      */
     List<TestVerdict> withRejectedTestsRun(List<TestVerdict> verdicts, TestSelection selected) {
         // The tests of a rejected fixture are rejected too, and their results include the fixture's.
-        boolean hasTests = verdicts.stream().anyMatch(verdict -> isRejected(verdict) && !isFixture(verdict));
+        boolean hasTests = verdicts.stream().anyMatch(verdict -> isAccepted(verdict) && !isFixture(verdict));
         List<TestVerdict> tests =
-                verdicts.stream().filter(verdict -> !(hasTests && isRejected(verdict) && isFixture(verdict))).toList();
-        return revised(tests, PlainResults::isRejected,
+                verdicts.stream().filter(verdict -> !(hasTests && isAccepted(verdict) && isFixture(verdict))).toList();
+        return revised(tests, PlainResults::isAccepted,
                 rejected -> runs.run(hasTests ? rejected : selected, "because Heddle has rejected it; that result"
                         + " counts", LIMIT_IF_COUNTED),
                 PlainResults::counted);
@@ -123,6 +123,10 @@ final class PlainResults {
 
     private static boolean isRejected(TestVerdict verdict) {
         return verdict.outcome() == Kind.REJECTED;
+    }
+
+    private static boolean isAccepted(TestVerdict verdict) {
+        return verdict.outcome() == Kind.ACCEPTED;
     }
 
     private static boolean isFixture(TestVerdict verdict) {

@@ -5,8 +5,8 @@ import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.report.page.SuitePage;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.suite.TestVerdict.Kind;
+import dev.heddle.runner.verdict.Verdict;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,12 +29,10 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
     /** The number of tests that the Markdown explains. The comment of a pull request has a limited size. */
     private static final int MAX_EXPLAINED = 20;
 
-    /** Returns the exit code of {@code heddle test}. */
-    public int exit() {
-        return count(Kind.FAILED) + count(Kind.FLAKY) > 0 ? ExitCode.VIOLATION
-                : count(Kind.REJECTED) > 0 ? ExitCode.REJECTED
-                        : count(Kind.PASSED) + count(Kind.KNOWN) + count(Kind.FIXED) > 0 ? ExitCode.OK
-                                : ExitCode.USAGE;
+    /** See {@link Verdict#ofTests}. */
+    public Verdict verdict(boolean shard, String setting) {
+        return Verdict.ofTests(new Verdict.TestCounts(count(Kind.FAILED) + count(Kind.FLAKY), count(Kind.REJECTED),
+                count(Kind.PASSED) + count(Kind.KNOWN) + count(Kind.FIXED)), shard, setting);
     }
 
     /** Returns a line such as {@code 214 tests, 100 orders each: 1 flaky, 213 passed}. */
@@ -46,7 +44,8 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
 
     private String orders() {
         List<Integer> counts = verdicts.stream()
-                .filter(verdict -> verdict.outcome() != Kind.SKIPPED && verdict.outcome() != Kind.REJECTED)
+                .filter(verdict -> verdict.outcome() != Kind.SKIPPED
+                        && verdict.outcome().withoutKnowledge() != Kind.REJECTED)
                 .map(verdict -> verdict.executions().count()).filter(count -> count > 0).sorted().toList();
         if (counts.isEmpty()) {
             return "";
@@ -74,7 +73,7 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
     }
 
     /** Writes the summary for a pull request, and returns its file. */
-    public Path writeMarkdown(boolean interrupted) throws IOException {
+    public Path writeMarkdown(Verdict ofRun) throws IOException {
         StringBuilder text = new StringBuilder("### Heddle: " + summary() + "\n");
         neglect(verdicts).ifPresent(warning -> text.append("\n**not covered**: ").append(warning).append("\n"));
         List<TestVerdict> told = verdicts.stream().filter(verdict -> !verdict.news().isEmpty())
@@ -89,8 +88,8 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
         if (told.size() > MAX_EXPLAINED) {
             text.append("\n").append(SUMMARY).append(" has ").append(told.size() - MAX_EXPLAINED).append(" more.\n");
         }
-        if (interrupted) {
-            text.append("\n**not covered**: the run was interrupted\n");
+        if (!ofRun.reason().isEmpty()) {
+            text.append("\n**no pass**: ").append(ofRun.reason()).append("\n");
         }
         return WholeFile.write(Files.createDirectories(out).resolve("summary.md"), text.toString());
     }
@@ -100,12 +99,12 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
     }
 
     /** Writes the page that ranks the failures by their frequency, and returns its file. */
-    public Path writePage() throws IOException {
+    public Path writePage(Verdict ofRun) throws IOException {
         List<SuitePage.Result> results = verdicts.stream()
                 .sorted(Comparator.comparing(TestVerdict::outcome).thenComparingDouble(
                         verdict -> -(double) verdict.executions().failed() / Math.max(1, verdict.executions().count())))
                 .map(this::result).toList();
-        SuitePage page = new SuitePage(summary(), verdicts.stream().noneMatch(TestVerdict::isFailure), results);
+        SuitePage page = new SuitePage(summary(), ofRun.passed(), results);
         return WholeFile.write(Files.createDirectories(out).resolve(SUMMARY), page.html());
     }
 
@@ -128,7 +127,7 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
                         .replace(File.separatorChar, '/');
     }
 
-    /** Writes the XML file of one class. A rejected or known flaky test appears as skipped, with the reason. */
+    /** Writes the XML file of one class. An accepted or known flaky test appears as skipped, with the reason. */
     public static void writeXml(List<TestVerdict> ofClass, Path folder) throws IOException {
         if (!ofClass.isEmpty()) {
             new TestReport(ofClass.get(0).className(), ofClass.stream().map(SuiteReports::testCase).toList())
@@ -137,11 +136,7 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
     }
 
     private static TestReport.Case testCase(TestVerdict verdict) {
-        Status status = switch (verdict.outcome()) {
-            case FAILED, FLAKY -> Status.FAILED;
-            case PASSED, FIXED -> Status.PASSED;
-            case REJECTED, KNOWN, SKIPPED -> Status.SKIPPED;
-        };
+        Status status = Status.valueOf(verdict.outcome().status().name());
         return new TestReport.Case(verdict.test(), verdict.executions().seconds(), status, verdict.headline(),
                 String.join("\n", verdict.explanation()));
     }

@@ -23,6 +23,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs test classes on several workers. The orders of a class do not depend on the workers that run them. */
 public final class SuiteRun {
@@ -39,6 +40,7 @@ public final class SuiteRun {
     private final PlainRun plain;
     private final BlockingQueue<Judged> judged = new LinkedBlockingQueue<>();
     private volatile long stopNanos;
+    private boolean acceptsUnsupported;
 
     /** The receiver of verdicts. It is called on the thread that runs the suite. */
     public interface Verdicts {
@@ -67,6 +69,12 @@ public final class SuiteRun {
         plain = new PlainRun(options.classes(), listener::note);
     }
 
+    /** Sets whether unsupported tests are accepted, so that they do not fail the run. Returns this run. */
+    public SuiteRun acceptingUnsupported(boolean accepted) {
+        acceptsUnsupported = accepted;
+        return this;
+    }
+
     /**
      * Returns the verdicts of all tests, or of those that have run if the run was stopped.
      *
@@ -93,7 +101,9 @@ public final class SuiteRun {
             List<TestVerdict> verdicts = collect(runs, queue, receiver);
             SuiteReports.neglect(verdicts).ifPresent(listener::note);
             // The fixed order has no preemptions at all, so it would be misleading to name some libraries.
-            Caveats caveats = new Caveats(runs.stream().flatMap(run -> run.remarks().stream())
+            Caveats caveats = new Caveats(Stream
+                    .concat(runs.stream().flatMap(run -> run.remarks().stream()),
+                            Orphans.withoutClass(options).stream())
                     .filter(remark -> options.plan().executions() > 1 || remark.topic() != Remark.Topic.NOT_PREEMPTED)
                     .collect(Collectors.toSet()));
             caveats.lines().forEach(listener::note);
@@ -129,7 +139,9 @@ public final class SuiteRun {
             if (work instanceof OrderQueue.RunOrder order) {
                 order.run().runOrder(executor, order.number());
             } else if (work instanceof OrderQueue.Judge judge) {
-                judged.add(new Judged(judge.run(), judge.run().judge(executor), judge.last(), null));
+                List<TestVerdict> verdicts =
+                        judge.run().judge(executor).stream().map(one -> one.accepting(acceptsUnsupported)).toList();
+                judged.add(new Judged(judge.run(), verdicts, judge.last(), null));
             }
         } catch (RuntimeException | Error e) {
             judged.add(new Judged(work.run(), List.of(), true, e));

@@ -1,6 +1,10 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The results of one test so far. */
 final class TestTally {
@@ -24,18 +28,52 @@ final class TestTally {
     /** A passing trial, or null. */
     Trial passing;
 
+    /** The signatures of all failures. */
+    final Set<String> signatures = new TreeSet<>();
+
+    /** The signature of {@link #failing}. */
+    String signature;
+
+    private final Function<Trial, String> signatureOf;
+    private final Predicate<String> listed;
+
+    /** Creates the tally of a test without known failures. */
+    TestTally() {
+        this(trial -> "", any -> false);
+    }
+
+    /** @param listed accepts the signatures of the test's known failures */
+    TestTally(Function<Trial, String> signatureOf, Predicate<String> listed) {
+        this.signatureOf = signatureOf;
+        this.listed = listed;
+    }
+
     /** Counts the result of an execution of the search. */
     void add(String test, Trial trial, int execution) {
         executions += trial.passed(test) || trial.failed(test) ? 1 : 0;
         if (trial.failed(test)) {
             failures++;
             firstFailed = firstFailed == null ? execution : firstFailed;
-            if (failing == null || !kept && isClearer(trial, failing, test)) {
-                failing = trial;
-            }
+            addFailure(trial, failing == null || !kept && isClearer(trial, failing, test), false);
         } else {
             addOther(test, trial);
         }
+    }
+
+    /** Records a failure. A known failure never hides a new one. */
+    private void addFailure(Trial trial, boolean preferred, boolean isKept) {
+        String own = signatureOf.apply(trial);
+        signatures.add(own);
+        if (failing == null || (listed.test(own) == isListed() ? preferred : isListed())) {
+            failing = trial;
+            signature = own;
+            kept = isKept;
+        }
+    }
+
+    /** Returns true if the test has failed, but only in known ways. */
+    boolean isListed() {
+        return failing != null && listed.test(signature);
     }
 
     /** Returns true if only the second trial has an earlier failure that may have caused the test's own. */
@@ -46,16 +84,18 @@ final class TestTally {
     /** Records the result of a kept schedule. */
     void addKept(String test, Trial trial) {
         if (trial.failed(test)) {
-            failing = trial;
-            kept = true;
+            addFailure(trial, true, true);
         } else {
             addOther(test, trial);
         }
     }
 
-    /** Returns true if the test is flaky, or has failed in so many orders that it is not expected to pass. */
+    /**
+     * Returns true if the test is flaky, or has failed in so many orders that it is not expected to pass. A known
+     * failure settles nothing, because further orders may show another.
+     */
     boolean isSettledFailure() {
-        return failing != null && (passing != null || executions >= ClassSearch.FEWEST_ORDERS);
+        return failing != null && !isListed() && (passing != null || executions >= ClassSearch.FEWEST_ORDERS);
     }
 
     /** Returns true if further orders may change the outcome. */

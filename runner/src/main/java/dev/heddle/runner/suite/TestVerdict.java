@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,11 @@ public record TestVerdict(
     static final String NOT_RUN = "did not run, because its fixture failed";
     static final String NOT_CONTROLLED = "needs a fixture that cannot be controlled";
 
+    /** The results that all build tools know. */
+    public enum Status {
+        FAILED, SKIPPED, PASSED
+    }
+
     /** The outcomes, the worst first. */
     public enum Kind {
         /** The test has failed in all orders that were tried, or could not be run. */
@@ -28,7 +34,9 @@ public record TestVerdict(
         FLAKY,
         /** The test needs something that Heddle cannot simulate. */
         REJECTED,
-        /** The test is flaky, and {@link KnownFlaky} lists it. */
+        /** The test needs something that Heddle cannot simulate, and the user accepts that. */
+        ACCEPTED,
+        /** The test is flaky, and {@link KnownFlaky} lists its failures. */
         KNOWN,
         /** The test has passed, although {@link KnownFlaky} lists it with an order in which it used to fail. */
         FIXED,
@@ -37,12 +45,22 @@ public record TestVerdict(
 
         /** Returns the name in reports. */
         public String id() {
-            return this == KNOWN ? "known flaky" : name().toLowerCase(Locale.ROOT);
+            return this == KNOWN ? "known flaky" : this == ACCEPTED ? "accepted as unsupported"
+                    : name().toLowerCase(Locale.ROOT);
         }
 
-        /** Returns the outcome that the test would have if no flaky tests were known. */
+        /** Returns the result that a build tool shows. */
+        public Status status() {
+            return switch (this) {
+                case FAILED, FLAKY, REJECTED -> Status.FAILED;
+                case ACCEPTED, KNOWN, SKIPPED -> Status.SKIPPED;
+                case FIXED, PASSED -> Status.PASSED;
+            };
+        }
+
+        /** Returns the outcome that the test would have if the user had accepted nothing. */
         public Kind withoutKnowledge() {
-            return this == KNOWN ? FLAKY : this == FIXED ? PASSED : this;
+            return this == KNOWN ? FLAKY : this == ACCEPTED ? REJECTED : this == FIXED ? PASSED : this;
         }
     }
 
@@ -52,8 +70,22 @@ public record TestVerdict(
      * @param firstFailed the number of the first that failed, from 0; null if none did
      * @param seconds the test's share of the real time that its class took
      * @param neglected true if the test is concurrent, but the time budget has left it only the fixed order
+     * @param signatures the {@linkplain FailureSignatures signatures} of its failures; files of results omit them
      */
-    public record Executions(int count, int failed, Integer firstFailed, double seconds, boolean neglected) {}
+    public record Executions(
+            int count, int failed, Integer firstFailed, double seconds, boolean neglected, Set<String> signatures) {
+        /** The executions of a test that has not run. */
+        static final Executions NONE = new Executions(0, 0, null, 0, false);
+
+        public Executions {
+            signatures = Set.copyOf(signatures);
+        }
+
+        /** Creates executions without signatures. */
+        public Executions(int count, int failed, Integer firstFailed, double seconds, boolean neglected) {
+            this(count, failed, firstFailed, seconds, neglected, Set.of());
+        }
+    }
 
     /**
      * The files of a failure. Each is null if it could not be written.
@@ -64,6 +96,22 @@ public record TestVerdict(
 
     public TestVerdict {
         details = List.copyOf(details);
+    }
+
+    /** Returns the verdict of tests that belong to no class, such as those of Cucumber, given the name of one. */
+    public static TestVerdict withoutClass(String example) {
+        return new TestVerdict("(no class)", example, Kind.REJECTED, Executions.NONE,
+                "and other tests that belong to no class cannot be run", List.of(), null);
+    }
+
+    /** Returns this verdict for a user who accepts unsupported tests, or does not. */
+    public TestVerdict accepting(boolean unsupported) {
+        return unsupported && outcome == Kind.REJECTED ? with(Kind.ACCEPTED, message, details) : this;
+    }
+
+    /** Returns true if the test fails the build. */
+    public boolean failsBuild() {
+        return outcome.status() == Status.FAILED;
     }
 
     /** Returns {@code CLASS#TEST}. */

@@ -76,7 +76,7 @@ class PlainResultsTest {
     @Test
     void thePlainResultOfARejectedTestCounts() {
         List<TestVerdict> verdicts = Stream.concat(Stream.of(verdict("simulated", Kind.PASSED)),
-                Stream.of("a", "b", "c", "d", "e[1]").map(test -> verdict(test, Kind.REJECTED))).toList();
+                Stream.of("a", "b", "c", "d", "e[1]").map(test -> verdict(test, Kind.ACCEPTED))).toList();
         List<TestVerdict> counted = plainly(Map.of("a", Status.PASSED, "b", Status.FAILED, "c", Status.SKIPPED,
                 "e[1]", Status.PASSED, "e[2]", Status.FAILED)).withRejectedTestsRun(verdicts, ALL);
         assertEquals(List.of(List.of("a", "b", "c", "d", "e[1]")), runs);
@@ -86,7 +86,7 @@ class PlainResultsTest {
 
     @Test
     void aFixtureThatFailsPlainlyFailsItsTests() {
-        List<TestVerdict> verdicts = List.of(verdict(TestProgress.FIXTURE, Kind.REJECTED), verdict("a", Kind.REJECTED));
+        List<TestVerdict> verdicts = List.of(verdict(TestProgress.FIXTURE, Kind.ACCEPTED), verdict("a", Kind.ACCEPTED));
         PlainResults plain = plainly(Map.of(TestProgress.FIXTURE, Status.FAILED, "a", Status.PASSED));
         assertEquals(List.of("a failed"), outcomes(plain.withRejectedTestsRun(verdicts, ALL)));
     }
@@ -101,7 +101,7 @@ class PlainResultsTest {
     @Test
     void aFixtureThatIsRejectedBeforeItNamesItsTestsRunsOnlyTheSelectedOnes() {
         plainly(Map.of("a", Status.PASSED)).withRejectedTestsRun(
-                List.of(verdict(TestProgress.FIXTURE, Kind.REJECTED)), TestSelection.parse("C#a"));
+                List.of(verdict(TestProgress.FIXTURE, Kind.ACCEPTED)), TestSelection.parse("C#a"));
 
         assertEquals(List.of(List.of("a")), runs);
     }
@@ -121,8 +121,8 @@ class PlainResultsTest {
     }
 
     @Test
-    void nothingRunsPlainlyIfAllTestsHavePassed() {
-        List<TestVerdict> verdicts = List.of(verdict("a", Kind.PASSED));
+    void nothingRunsPlainlyIfNoTestIsAccepted() {
+        List<TestVerdict> verdicts = List.of(verdict("a", Kind.PASSED), verdict("b", Kind.REJECTED));
 
         assertEquals(verdicts, plainly(Map.of()).withRejectedTestsRun(verdicts, ALL));
         assertEquals(List.of(), runs);
@@ -149,8 +149,8 @@ class PlainResultsTest {
                 new ClassVerdicts.Result(List.of(verdict("a", Kind.FAILED)), Set.of("a"), Set.of(), true))
                 .get(0).details().toString();
         assertTrue(details.contains("could not be compared") && details.contains("ClassNotFoundException"), details);
-        assertEquals(List.of("a rejected"),
-                outcomes(plain.withRejectedTestsRun(List.of(verdict("a", Kind.REJECTED)), ALL)));
+        assertEquals(List.of("a accepted as unsupported"),
+                outcomes(plain.withRejectedTestsRun(List.of(verdict("a", Kind.ACCEPTED)), ALL)));
 
         List<TestVerdict> slow = List.of(verdict(TestProgress.FIXTURE, Kind.FAILED), verdict("a", Kind.SKIPPED));
         assertEquals(slow,

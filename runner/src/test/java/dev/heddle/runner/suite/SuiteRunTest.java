@@ -40,7 +40,7 @@ class SuiteRunTest {
             TestSelection selection = TestSelection.parse(PACKAGE + name);
             EmbeddedSuite.judge(Class.forName(selection.className(), false, SuiteRunTest.class.getClassLoader()),
                     selection.tests(), executions,
-                    key -> null)
+                    Map.of("heddle.acceptUnsupported", "true")::get)
                     .forEach(verdict -> verdicts.put(verdict.test(), verdict));
             return verdicts;
         } catch (ClassNotFoundException e) {

@@ -15,8 +15,8 @@ import dev.heddle.runner.RunListener;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.TestClassPath;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.suite.TestVerdict.Kind;
+import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +121,7 @@ class WholeBuildTest {
     @Test
     void concurrentTestsThatGotNoTimeAreMentioned() throws IOException {
         List<TestVerdict> verdicts = List.copyOf(run("Mixed", new OrderPlan(1, null, 30, 1)).values());
-        String markdown = Files.readString(new SuiteReports(verdicts, folder).writeMarkdown(false));
+        String markdown = Files.readString(new SuiteReports(verdicts, folder).writeMarkdown(Verdict.PASS));
 
         assertTrue(notes.toString().contains("the time was used up before 2 concurrent tests ran"), notes::toString);
         assertTrue(markdown.contains("the time was used up before 2 concurrent tests ran"), markdown);
@@ -215,7 +215,36 @@ class WholeBuildTest {
         Map<String, TestVerdict> verdicts =
                 run("Mixed", new OrderPlan(2, null, 1, OrderPlan.UNTIMED), KnownFlaky.read(folder, false), 1);
         assertEquals(Kind.KNOWN, verdicts.get(FLAKY).outcome());
-        assertEquals(ExitCode.OK, new SuiteReports(List.copyOf(verdicts.values()), folder).exit());
+        assertEquals(Verdict.PASS, new SuiteReports(List.copyOf(verdicts.values()), folder).verdict(false, ""));
+    }
+
+    @Test
+    @SetSystemProperty(key = "regression", value = "false")
+    void aKnownFlakyTestHidesNoOtherFailure() {
+        KnownFlaky growing = KnownFlaky.read(folder, true);
+        growing.update(List.copyOf(run("Regressing", UNTIMED, growing, 1).values()));
+        KnownFlaky known = KnownFlaky.read(folder, false);
+        assertEquals(List.of(Set.of("AssertionFailedError at Regressing.pays+4")),
+                known.entries().values().stream().map(KnownFlaky.Entry::failures).toList());
+        assertEquals(Kind.KNOWN, run("Regressing", TIMED, known, 1).get("pays").outcome());
+
+        System.setProperty("regression", "true");
+        for (OrderPlan plan : List.of(UNTIMED, TIMED)) {
+            TestVerdict verdict = run("Regressing", plan, known, 1).get("pays");
+            assertEquals(Kind.FLAKY, verdict.outcome());
+            assertTrue(verdict.lines().toString().contains("charged twice"), verdict.lines()::toString);
+        }
+    }
+
+    @Test
+    void theScheduleOfATestThatDoesNotExistIsReported() {
+        for (String test : List.of("Mixed#renamed", "Renamed#joins")) {
+            TestSelection gone = TestSelection.parse(PACKAGE + test);
+            run("Mixed", options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), KnownFlaky.NONE,
+                    Order.fixed(gone, null).schedule(gone.tests().get(0))), 1);
+        }
+
+        assertEquals(2, notes.stream().filter(note -> note.contains("which does not exist")).count(), notes::toString);
     }
 
     @Test
@@ -231,7 +260,8 @@ class WholeBuildTest {
     @Test
     void aKnownTestStaysKnownIfThereIsNoTimeToExplainIt() throws IOException {
         String name = PACKAGE + "RarelyPasses#expectsTheOtherThreadToBeSlow";
-        Files.writeString(folder.resolve("known-flaky.txt"), name);
+        Files.writeString(folder.resolve("known-flaky.txt"),
+                name + "\n  fails with AssertionFailedError at RarelyPasses.expectsTheOtherThreadToBeSlow+3");
         SuiteOptions options = options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), KnownFlaky.read(folder, false));
         TestSelection test = TestSelection.parse(name);
         ClassSearch search = new ClassSearch(test, options, () -> false);
@@ -256,7 +286,7 @@ class WholeBuildTest {
         assertEquals(Kind.FLAKY, verdicts.get(FLAKY).outcome());
 
         known.update(List.copyOf(verdicts.values()));
-        assertEquals(Map.of(), KnownFlaky.read(folder, false).orders());
+        assertEquals(Map.of(), KnownFlaky.read(folder, false).entries());
     }
 
     @Test

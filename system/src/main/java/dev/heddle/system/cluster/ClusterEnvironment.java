@@ -13,6 +13,7 @@ import java.util.TreeMap;
 
 /** The addresses, the database and the discovery that the actor systems of all processes share in one execution. */
 public final class ClusterEnvironment {
+    private final Definition scenario;
     private final Database database = new Database();
     /** The durable distributed data, by node and store, and then by key. */
     private final Map<String, Map<String, StoredObject>> durableData = new HashMap<>();
@@ -23,6 +24,7 @@ public final class ClusterEnvironment {
     private final Discovery discovery;
 
     public ClusterEnvironment(Definition scenario, World world, TcpNetwork tcp) {
+        this.scenario = scenario;
         processes = new ActorProcess[world.size()];
         members = world.nodes().stream().filter(node -> scenario.canBeMember(node.index())).toList();
         addresses = new NodeAddresses(members, scenario.identicalNodes, tcp);
@@ -60,5 +62,9 @@ public final class ClusterEnvironment {
         if (members.contains(process.node())) {
             discovery.discover(process);
         }
+    }
+
+    public Definition scenario() {
+        return scenario;
     }
 }

@@ -2,13 +2,12 @@ package dev.heddle.system.process;
 
 import dev.heddle.api.Client;
 import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.Hooks;
 import dev.heddle.api.internal.command.Translation;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.system.scenario.ScenarioSystem;
 
 /** The commands and answers of clients in the classes of one process. */
 public final class ClientMessages {
@@ -38,10 +37,8 @@ public final class ClientMessages {
         }
     }
 
-    /** Returns the text of an answer to a client. */
-    public String responseText(Object answer) {
-        return translation == null
-                ? ScenarioSystem.responseText(scenario.commands(), answer)
-                : Hooks.call("Commands.response", () -> scenario.clientCommands().response(answer, translation));
+    /** Returns the reply that a client gets for an answer; see {@link Reply#error}. */
+    public Reply reply(Object answer, boolean error) {
+        return scenario.clientCommands().reply(answer, error, translation);
     }
 }

@@ -11,7 +11,6 @@ import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.net.TcpNetwork;
-import dev.heddle.system.scenario.ScenarioSystem;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,6 @@ import java.util.concurrent.TimeUnit;
  * actor. A command waits until the application can take it.
  */
 final class CommandRouter {
-
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The time after which a receiver that does not exist counts as a mistake in the scenario. */
@@ -68,9 +66,11 @@ final class CommandRouter {
         HttpCommand request = command.path().isEmpty()
                 ? HttpCommand.of(command.contents().apply(scenario.clientCommands().nobody()))
                 : null;
-        if (request != null && (!host.plugin.hasEntry() || !serverPorts().isEmpty())) {
+        if (request != null && (!host.plugin.hasEntry() || !host.serverPorts().isEmpty())) {
             request(command, request);
-        } else if (!host.plugin.deliver(command, arriving)) {
+        } else if (host.plugin.deliver(command, arriving)) {
+            host.health.tookCommand();
+        } else {
             retry(command, "an actor " + (command.path().isEmpty() ? "system" : "at /" + command.path()));
         }
     }
@@ -87,7 +87,7 @@ final class CommandRouter {
     private void request(ArrivedCommand command, HttpCommand request) {
         TcpNetwork tcp = process.jvm().tcp();
         List<Integer> ports = request.port() == 0
-                ? serverPorts()
+                ? host.serverPorts()
                 : tcp.portsOf(process.node()).stream().filter(one -> one == request.port()).toList();
         if (ports.size() > 1) {
             throw HookError.wrong("a command for an HTTP server", "names no port, and the application listens on "
@@ -95,6 +95,7 @@ final class CommandRouter {
         } else if (ports.isEmpty()) {
             retry(command, request.port() == 0 ? "an HTTP server" : "a server on the port " + request.port());
         } else {
+            host.health.tookCommand();
             request.send(tcp.connectClient(process.node(), ports.get(0)), ports.get(0),
                     response -> answer(command.arrived(),
                             new HttpAnswer(Integer.parseInt(response.word(1)), response.text())));
@@ -104,17 +105,11 @@ final class CommandRouter {
     private void answer(Message command, Object answer) {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
+            boolean error = answer instanceof Throwable
+                    || answer instanceof HttpAnswer http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
             port.respond(new Response(from, command.from(), command.operation(),
-                    ScenarioSystem.responseText(scenario.commands(), answer),
-                    answer instanceof Throwable
-                            || answer instanceof HttpAnswer http
-                                    && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR));
+                    scenario.clientCommands().reply(answer, error, null)));
         }
-    }
-
-    private List<Integer> serverPorts() {
-        return process.jvm().tcp().portsOf(process.node()).stream().filter(one -> !host.plugin.usesPort(one))
-                .toList();
     }
 
     /** Tries the command again after a second, because the application may still be starting. */

@@ -9,6 +9,7 @@ import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
@@ -46,6 +47,7 @@ final class MainThread {
 
     void start() {
         host.launched = true;
+        host.health.launched();
         if (node.version() != AppVersion.ONLY) {
             port.log().notes().add(Note.Kind.EVENT, "starts " + node.version().words(), Note.VERSION);
         }
@@ -90,8 +92,11 @@ final class MainThread {
             if (host.isStopping() || InjectedException.causes(thrown)) {
                 host.restart();
                 return;
-            } else if (isScenarioAtFault()) {
-                rejectIfRefused("threw " + StableText.of((Object) thrown), thrown);
+            }
+            String failure = "threw " + StableText.of((Object) thrown);
+            host.health.failed(failure);
+            if (isFirstStart()) {
+                rejectIfRefused(failure, thrown);
                 blameScenarioIfStarting(thrown);
             }
             throw MainThread.<RuntimeException>unchecked(thrown);
@@ -102,7 +107,7 @@ final class MainThread {
     }
 
     private void blameScenarioIfStarting(Throwable thrown) {
-        if (isStarting()) {
+        if (isStarting() && mayAlwaysFail()) {
             String output = recentOutput(port, "");
             throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
         }
@@ -124,8 +129,17 @@ final class MainThread {
         }
     }
 
-    /** Returns true if a failure of the start-up code is a mistake in the scenario, and not the result of a fault. */
-    private boolean isScenarioAtFault() {
+    /**
+     * Returns true if a failure now may happen in every execution, and so is a mistake in the scenario. After a fault
+     * that the process may have noticed, or after an execution that has passed, a failure is a violation.
+     */
+    private boolean mayAlwaysFail() {
+        return host.isInFirstExecution()
+                && (port.faultFree() || port.nowNanos() == begunNanos);
+    }
+
+    /** Returns true while the node's first main method runs, unless a fault is likely to have disturbed it. */
+    private boolean isFirstStart() {
         return !ended && node.incarnation() == 1 && !node.disk().isFaulty()
                 && (port.faultFree() || isStarting() && !host.plugin.isActive());
     }
@@ -136,9 +150,17 @@ final class MainThread {
 
     /** Called when the application calls {@link System#exit}. Throws if the node's first start has failed. */
     void exits(int status) {
-        if (status != 0 && isScenarioAtFault()) {
-            rejectIfRefused("called System.exit(" + status + ")", null);
-            throw HookError.wrong(hook(), "called System.exit(" + status + ")" + recentOutput(port, "; "));
+        host.health.exited(status);
+        if (status == 0 || !isFirstStart()) {
+            return;
+        }
+        String failure = "called System.exit(" + status + ")";
+        rejectIfRefused(failure, null);
+        if (mayAlwaysFail()) {
+            throw HookError.wrong(hook(), failure + recentOutput(port, "; "));
+        } else if (port.faultFree()) {
+            port.failed(
+                    new Failure(node.index(), node.name(), new IllegalStateException("the application " + failure)));
         }
     }
 

@@ -1,19 +1,23 @@
 package dev.heddle.system.process;
 
+import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.NodeProcess;
+import dev.heddle.harness.world.Readiness;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.cluster.ClusterEnvironment;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** One process of a node, with its life cycle. The node restarts when the process has ended, as a pod does. */
 public final class ProcessHost implements NodeProcess {
-
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     final ProcessPlugin plugin;
+    final ProcessHealth health;
+    final AppVersion version;
     private final SimulatedProcess process;
     private final World world;
     private final ClusterEnvironment cluster;
@@ -41,6 +45,8 @@ public final class ProcessHost implements NodeProcess {
         this.process = process;
         this.world = world;
         this.cluster = cluster;
+        version = process.node().version();
+        health = new ProcessHealth(this, cluster.scenario(), world);
         plugin = deployment.start(this);
         process.onThreadEnd(this::restartIfEnded);
     }
@@ -76,6 +82,20 @@ public final class ProcessHost implements NodeProcess {
         return starting && process.node().wasPaused() || plugin.isLeaving();
     }
 
+    /** See {@link Readiness#isFirstExecution}. */
+    boolean isInFirstExecution() {
+        return world.readiness().isFirstExecution();
+    }
+
+    boolean wasAskedToEnd() {
+        return signaled;
+    }
+
+    /** Returns the ports on which the application listens, without those of its actor library. */
+    List<Integer> serverPorts() {
+        return process.jvm().tcp().portsOf(process.node()).stream().filter(one -> !plugin.usesPort(one)).toList();
+    }
+
     boolean hasEnded() {
         boolean idle = !starting && !process.hasThreads();
         return plugin.isActive() ? plugin.hasEnded(signaled || idle) : idle;
@@ -107,6 +127,7 @@ public final class ProcessHost implements NodeProcess {
     /** Ends the process when its shutdown hooks have run, and then restarts the node. */
     void restart() {
         ending = true;
+        health.ended();
         runHooks();
         if (hooks == HookState.ENDED && (hadHooks || signaled && !plugin.isActive())) {
             // No code may run after the hooks or the signal, so the pause comes before the next main method.

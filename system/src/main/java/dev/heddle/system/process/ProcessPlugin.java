@@ -4,7 +4,6 @@ import dev.heddle.api.internal.ProcessView;
 
 /** The part of a plug-in that lives in one process. The defaults describe a process without a plug-in. */
 public interface ProcessPlugin {
-
     /** Returns true once the application has started the library. */
     default boolean isActive() {
         return false;
@@ -16,6 +15,11 @@ public interface ProcessPlugin {
     /** Returns false if the process belongs to a group, and is not a full member of it now. */
     default boolean hasJoined() {
         return true;
+    }
+
+    /** Returns true if the process is or was a full member of a group. */
+    default boolean wasMember() {
+        return false;
     }
 
     /** Returns true while the process leaves its group, so that failures are expected and lead to a restart. */

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 
 /** A system under test in which each node is a process that runs the application's start-up code. */
 public final class ProcessSystem extends ScenarioSystem {
-
     /**
      * The longest time that a JVM needs to reach the main method. Each start draws its own time, so that the periodic
      * timers of different nodes do not fire at the same moment.
@@ -37,6 +36,7 @@ public final class ProcessSystem extends ScenarioSystem {
     private final Map<Installation, Deployment> deployments = new IdentityHashMap<>();
     private final Servers servers;
     private final UpgradeRemarks upgrades;
+    private final StartRemarks starts = new StartRemarks();
     private ClusterEnvironment cluster;
 
     /** The time for which the next process of each node has to wait. */
@@ -54,6 +54,7 @@ public final class ProcessSystem extends ScenarioSystem {
         pauseNanos = new long[world.size()];
         servers = new Servers(definition, world, jvm.tcp());
         upgrades = new UpgradeRemarks(world, definition);
+        world.log().onError(this::logged);
         this.installations = installations;
         cluster = new ClusterEnvironment(definition, world, jvm.tcp());
         world.nodes().stream().filter(node -> installations.get(node.index()).old() != null)
@@ -93,10 +94,24 @@ public final class ProcessSystem extends ScenarioSystem {
                 () -> servers.whenReadyFor(host, main::start));
     }
 
+    private void logged(String error) {
+        Endpoint owner = SimulatedThread.currentOwner();
+        if (owner != null && owner.node() != null && hosts[owner.node().index()] != null) {
+            hosts[owner.node().index()].health.logged(error);
+        }
+    }
+
+    @Override
+    public void executionEnded() {
+        observe(() -> Stream.of(hosts).filter(Objects::nonNull).forEach(starts::add));
+        starts.reportTo(world.port());
+    }
+
     @Override
     protected void stopNode(Node node) {
         // There is no host if a service has failed to start.
         if (hosts[node.index()] != null) {
+            observe(() -> starts.add(hosts[node.index()]));
             hosts[node.index()].plugin.crashed();
             pauseNanos[node.index()] = hosts[node.index()].pauseBeforeNextNanos;
         }
@@ -140,6 +155,7 @@ public final class ProcessSystem extends ScenarioSystem {
         Arrays.fill(pauseNanos, 0);
         services.reset();
         servers.reset();
+        starts.clear();
         cluster = new ClusterEnvironment(definition, world, jvm.tcp());
         close();
     }

@@ -108,11 +108,4 @@ public abstract class ScenarioSystem implements TargetSystem {
     protected final String receiver(String text) {
         return Hooks.required("Commands.receiver(\"" + text + "\")", () -> commands.receiver(text));
     }
-
-    /** Returns the text of an answer to a client. */
-    public static String responseText(Commands commands, Object message) {
-        return commands == null
-                ? String.valueOf(message)
-                : Hooks.call("Commands.response", () -> commands.response(message));
-    }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.distribution.PartFile;
+import dev.heddle.cli.option.UnsupportedOption;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.suite.SuiteReports;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,8 +31,11 @@ final class MergeCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the result's files (default: runs).")
     private String out = "runs";
 
+    @Mixin
+    private UnsupportedOption unsupported;
+
     @Option(names = "--partial", hidden = true,
-            description = "Accept missing parts, to sum up the modules of one part.")
+            description = "Judge the modules of one shard, without the other shards.")
     private boolean partial;
 
     @Override
@@ -54,13 +59,11 @@ final class MergeCommand extends Subcommand {
     }
 
     private int mergeTests(List<Path> files) {
-        List<TestVerdict> verdicts = SuiteResults.merge(files, !partial);
-        if (verdicts.isEmpty() && !partial) {
-            throw new UsageException("no part has run a test; give the folders that were passed to --out");
-        }
+        List<TestVerdict> verdicts = SuiteResults.merge(files, !partial).stream()
+                .map(verdict -> verdict.accepting(unsupported.accepted())).toList();
         verdicts.stream().map(TestVerdict::news).filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
         SuiteReports.neglect(verdicts).ifPresent(output()::remark);
-        return SuiteConclusion.print(new SuiteReports(verdicts, Path.of(out)), output(), false, false,
+        return SuiteConclusion.print(new SuiteReports(verdicts, Path.of(out)), output(), false, partial,
                 result -> result);
     }
 

@@ -9,6 +9,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.json.Json;
@@ -63,6 +64,9 @@ final class ReplayCommand extends Subcommand {
 
     @Option(names = "--no-story", description = "Do not explain a violation, which takes further replays.")
     private boolean noStory;
+
+    @Option(names = "--verifying", hidden = true, description = "Report a replay that exceeds a limit as an error.")
+    private boolean verifying;
 
     @Option(names = "--as-test", hidden = true, description = "Judge each schedule as a test case.")
     private boolean asTest;
@@ -142,6 +146,10 @@ final class ReplayCommand extends Subcommand {
             Replay replay = new Replay(source.schedule(), lenient, times, trace != null || compared);
             Replay.Result result = source.followed(
                     () -> replay.run(resolved.target(), resolved.invariants(), this::writeTrace));
+            if (verifying && result.outcome() instanceof Outcome.Rejected end && end.uncontrolled().exceedsLimit()) {
+                // The limit depends on the machine, so it says nothing against the violation.
+                return ReplayVerdict.failed(file, ExitCode.INTERNAL, end.uncontrolled().what());
+            }
             Story story = noStory ? Story.NONE : result.story(resolved);
             if (trace != null && result.record() != null) {
                 writeTrace(TraceFormatter.text(header, story.lines(), result.record()));

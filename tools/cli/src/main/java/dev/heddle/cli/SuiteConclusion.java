@@ -1,12 +1,13 @@
 package dev.heddle.cli;
 
+import dev.heddle.cli.option.UnsupportedOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.suite.SuiteReports;
 import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,29 +26,29 @@ final class SuiteConclusion {
      */
     static int print(
             SuiteReports suite, Output output, boolean interrupted, boolean isPart, UnaryOperator<Json> more) {
-        // Only a part of a run, or a build's module, can be empty.
-        boolean empty = suite.verdicts().isEmpty();
-        boolean excused = empty || isPart && suite.exit() == ExitCode.USAGE;
-        int exit = interrupted ? ExitCode.INTERRUPTED : excused ? ExitCode.OK : suite.exit();
+        Verdict verdict = interrupted ? Verdict.INTERRUPTED : suite.verdict(isPart, UnsupportedOption.setting());
         String summary = interrupted ? "interrupted; so far " + suite.summary()
-                : empty ? "there are no tests in this part"
-                        : suite.summary() + (suite.exit() == ExitCode.USAGE ? "; nothing was checked" : "");
+                : suite.verdicts().isEmpty() && isPart ? "there are no tests in this part" : suite.summary();
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
+        String reason = interrupted ? "" : verdict.reason();
+        if (!reason.isEmpty()) {
+            output.remark(reason);
+        }
         Path page = null;
         Path markdown = null;
         try {
-            page = suite.writePage();
-            markdown = suite.writeMarkdown(interrupted);
-            if (suite.exit() == ExitCode.VIOLATION) {
+            page = suite.writePage(verdict);
+            markdown = suite.writeMarkdown(verdict);
+            if (suite.verdicts().stream().anyMatch(TestVerdict::isFailure)) {
                 output.detail("all results: " + page);
             }
         } catch (IOException e) {
             output.remark("cannot write the summary: " + FileErrors.words(e));
         }
-        output.result(more.apply(JsonParts.result(exit, summary))
+        output.result(more.apply(JsonParts.result(verdict.exit(), reason.isEmpty() ? summary : summary + "; " + reason))
                 .put("seconds", Json.rounded(Launch.secondsSinceStart())).put("report", page).put("markdown", markdown)
                 .put("tests", suite.verdicts().stream().map(SuiteConclusion::json).toList()));
-        return exit;
+        return verdict.exit();
     }
 
     private static Json json(TestVerdict verdict) {
@@ -55,6 +56,7 @@ final class SuiteConclusion {
                 .put("name", verdict.name())
                 .put("outcome", verdict.outcome().withoutKnowledge().id())
                 .put("known", verdict.outcome() == TestVerdict.Kind.KNOWN)
+                .put("accepted", verdict.outcome() == TestVerdict.Kind.ACCEPTED)
                 .put("fixed", verdict.outcome() == TestVerdict.Kind.FIXED)
                 .put("executions", verdict.executions().count())
                 .put("failures", verdict.executions().failed())

@@ -4,6 +4,7 @@ import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.option.DateOption;
 import dev.heddle.cli.option.DurationOption;
 import dev.heddle.cli.option.JobsOption;
+import dev.heddle.cli.option.UnsupportedOption;
 import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.suite.TestProgress;
@@ -75,6 +76,9 @@ final class TestCommand extends Subcommand {
             + " that they no longer fail a run.")
     private boolean writesKnownFlaky;
 
+    @Mixin
+    private UnsupportedOption unsupported;
+
     @Option(names = "--seed", paramLabel = "N", description = "The seed of all random choices (default: 1).")
     private long seed = 1;
 
@@ -102,6 +106,9 @@ final class TestCommand extends Subcommand {
     @Option(names = "--selected", hidden = true, description = "A file with the tests that a build tool has selected.")
     private Path selected;
 
+    @Option(names = "--without-class", hidden = true, description = "A selected test that belongs to no class.")
+    private String withoutClass;
+
     private Caveats caveats;
 
     @Override
@@ -122,9 +129,15 @@ final class TestCommand extends Subcommand {
         List<String> names = all.stream().map(TestSelection::className).toList();
         List<String> own = part.select(names);
         List<TestSelection> classes = all.stream().filter(type -> own.contains(type.className())).toList();
-        List<TestVerdict> verdicts = new SuiteRun(
+        Reporter reporter = new Reporter();
+        List<TestVerdict> verdicts = new ArrayList<>(new SuiteRun(
                 options, new TerminalListener(output(), status(), find -> {}), environment().control())
-                .run(classes, jobs.count(), new Reporter());
+                .acceptingUnsupported(unsupported.accepted()).run(classes, jobs.count(), reporter));
+        if (withoutClass != null && schedule == null) {
+            TestVerdict rejected = TestVerdict.withoutClass(withoutClass).accepting(unsupported.accepted());
+            verdicts.add(rejected);
+            reporter.known(rejected);
+        }
         status().clear();
         boolean interrupted = environment().control().stopRequested();
         if (!interrupted && selected == null) {
@@ -136,7 +149,7 @@ final class TestCommand extends Subcommand {
         if (!interrupted && schedule == null) {
             save(new SuiteResults(Set.copyOf(names).hashCode(), part, verdicts));
         }
-        return SuiteConclusion.print(new SuiteReports(verdicts, out), output(), interrupted, share != null,
+        return SuiteConclusion.print(new SuiteReports(verdicts, out), output(), interrupted, part.isShard(),
                 result -> result.put("seed", seed).put("notCovered", caveats.notCovered())
                         .put("races", caveats.races()));
     }
@@ -194,7 +207,6 @@ final class TestCommand extends Subcommand {
 
     /** Prints each verdict, and writes the XML of each class. */
     private final class Reporter implements SuiteRun.Verdicts {
-
         @Override
         public void atEnd(Caveats known) {
             caveats = known;

@@ -4,12 +4,14 @@ import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActor;
 import akka.actor.AbstractActorWithStash;
+import akka.actor.ActorLogging;
 import akka.actor.ActorRef;
 import akka.actor.Props;
 import akka.actor.ReceiveTimeout;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
+import akka.event.LoggingAdapter;
 import akka.remote.artery.QuarantinedEvent;
 import dev.heddle.api.HttpAnswer;
 import dev.heddle.api.Property;
@@ -37,7 +39,6 @@ import java.util.stream.IntStream;
 
 /** Mistakes that break no property of their scenarios, or only rarely. */
 public final class SilentMistakes {
-
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private SilentMistakes() {}
@@ -48,7 +49,6 @@ public final class SilentMistakes {
 
     /** Answers each command, and does some work for it. */
     private static final class Desk extends AbstractActorWithStash {
-
         final Consumer<Desk> work;
         final Statistics statistics = new Statistics();
         final ThreadLocal<Boolean> visited = ThreadLocal.withInitial(() -> false);
@@ -86,7 +86,6 @@ public final class SilentMistakes {
     }
 
     private static final class PerRequest extends AbstractActor {
-
         PerRequest(boolean expires) {
             if (expires) {
                 getContext().setReceiveTimeout(Duration.ofSeconds(20));
@@ -157,7 +156,6 @@ public final class SilentMistakes {
     }
 
     private static final class Shelf implements SlowArchive {
-
         private final List<Object> items = new ArrayList<>();
 
         @Override
@@ -259,7 +257,6 @@ public final class SilentMistakes {
 
     /** Watches more remote actors at once than the buffer of system messages can hold. */
     private static final class Watcher extends AbstractActor {
-
         private final List<ActorRef> remote = new ArrayList<>();
 
         @Override
@@ -299,5 +296,32 @@ public final class SilentMistakes {
             }
             Thread.sleep(Long.MAX_VALUE);
         }).uses(archive);
+    }
+
+    /** An actor with the field and the accessors that scalac adds for the trait. */
+    private static final class Logging extends AbstractActor implements ActorLogging {
+        private LoggingAdapter akka$actor$ActorLogging$$_log;
+
+        @Override
+        public LoggingAdapter akka$actor$ActorLogging$$_log() {
+            return akka$actor$ActorLogging$$_log;
+        }
+
+        @Override
+        public void akka$actor$ActorLogging$$_log_$eq(LoggingAdapter log) {
+            akka$actor$ActorLogging$$_log = log;
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().matchAny(job -> {
+                getContext().getDispatcher().execute(() -> log().debug("first half done"));
+                getContext().getDispatcher().execute(() -> log().debug("second half done"));
+            }).build();
+        }
+    }
+
+    Scenario libraryField() {
+        return desk(desk -> desk.getContext().actorOf(Props.create(Logging.class, Logging::new)).tell("job", null));
     }
 }

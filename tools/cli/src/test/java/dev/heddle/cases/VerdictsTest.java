@@ -112,7 +112,7 @@ class VerdictsTest {
     @Test
     void aFairEndThatReachesItsLimitIsUndecided() {
         assertEquals(Set.of("no-progress"),
-                Bundled.of(Livelock.class.getName()).campaign(1, 5).tally().undecided().keySet());
+                Bundled.of(Livelock.class.getName()).campaign(1, 5).tally().extent().undecided().keySet());
     }
 
     @Test

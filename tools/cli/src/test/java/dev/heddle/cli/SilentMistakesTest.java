@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A search finds races, leaks and narrow windows without a property for them, and says what it has not covered. */
 class SilentMistakesTest {
-
-    private static final String CLUSTER = BundledJars.unpack("cluster", BundledJars.AKKA).stream().map(Path::toString)
+    static final String CLUSTER = BundledJars.unpack("cluster", BundledJars.AKKA).stream().map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator));
 
     @TempDir
@@ -78,6 +77,20 @@ class SilentMistakesTest {
         expect(passes("plainField"), "data race that may be intended: the field SilentMistakes$Statistics.requests");
         Files.writeString(resources.resolve("heddle.properties"), "failOnRaces = all");
         expect(fuzz("plainField", ExitCode.VIOLATION, " --classpath " + resources), "no-data-race");
+    }
+
+    @Test
+    void aFieldThatALibraryAddsToAnActorIsNotItsState() {
+        expect(passes("libraryField"), "data race that may be intended: the field SilentMistakes$Logging.akka$actor");
+    }
+
+    @Test
+    void oneRaceCanBeAccepted(@TempDir Path resources) throws IOException {
+        finds("actorField", "add acceptRaces=SilentMistakes$Desk.count to heddle.properties");
+        Files.writeString(resources.resolve("heddle.properties"), "acceptRaces = SilentMistakes$Desk.count");
+
+        expect(fuzz("actorField", ExitCode.OK, " --classpath " + resources), "may be intended: the actor's field");
+        expect(fuzz("scalaBuffer", ExitCode.VIOLATION, " --classpath " + resources), "no-data-race");
     }
 
     @Test

@@ -85,13 +85,30 @@ class TestCommandTest {
 
     @Test
     void aPartWithOnlySkippedTestsPassesButTheWholeRunDoesNot() {
-        CliRun part = test("dev.heddle.cases.OnlySkipped", "--executions", "1", "--share", "1/1");
-        assertEquals(ExitCode.OK, part.exit(), part.toString());
-        assertTrue(part.out().contains("1 skipped"), part.out());
+        List<CliRun> parts = Stream.of("1/2", "2/2")
+                .map(share -> test("dev.heddle.cases.OnlySkipped", "--executions", "1", "--share", share)).toList();
+        parts.forEach(part -> assertEquals(ExitCode.OK, part.exit(), part.toString()));
+        assertTrue(parts.toString().contains("1 skipped"), parts.toString());
 
         CliRun whole = CliRun.toy("merge", out.toString(), "--out", out.resolve("merged").toString());
         assertEquals(ExitCode.USAGE, whole.exit(), whole.toString());
-        assertTrue(whole.out().contains("nothing was checked"), whole.toString());
+        assertTrue(whole.err().contains("no test was checked"), whole.toString());
+        assertEquals(ExitCode.USAGE, test("dev.heddle.cases.OnlySkipped", "--share", "1/1").exit());
+    }
+
+    @Test
+    void anUnsupportedTestFailsTheRunUnlessItIsAccepted() throws IOException {
+        CliRun refused = test("PartlyUnsupported", "--executions", "1");
+        assertEquals(ExitCode.REJECTED, refused.exit(), refused.toString());
+        assertTrue(refused.err().contains("add --accept-unsupported"), refused.toString());
+        assertTrue(Files.readString(out.resolve("summary.md")).contains("**no pass**: 1 test is unsupported"));
+        assertEquals(ExitCode.OK,
+                CliRun.toy("merge", out.toString(), "--out", out.toString(), "--accept-unsupported").exit());
+
+        assertEquals(ExitCode.OK, test("PartlyUnsupported", "--executions", "1", "--accept-unsupported").exit());
+        assertEquals(ExitCode.OK, CliRun.toy("merge", out.toString(), "--out", out.toString()).exit());
+        assertEquals(ExitCode.USAGE,
+                test("PartlyUnsupported#startsAProgram", "--executions", "1", "--accept-unsupported").exit());
     }
 
     @Test

@@ -46,6 +46,7 @@ final class ToyTargets implements TargetFactory {
     static final String STUBBORN = "stubborn";
     static final String ODD_ONE_OUT = "odd-one-out";
     static final String NAMELESS = "nameless";
+    static final String SLUGGISH = "sluggish";
 
     private static final AtomicLong SYSTEMS = new AtomicLong();
     private static final AtomicLong SLOWED = new AtomicLong();
@@ -71,6 +72,7 @@ final class ToyTargets implements TargetFactory {
                 new Bug(SENSELESS, "an invariant throws"),
                 new Bug(TIRED, "four greetings are too many for a node"),
                 new Bug(NAMELESS, "as tired-47, and the invariant's text contains an identity hash"),
+                new Bug(SLUGGISH, "a handler takes too long in replays, as on a loaded machine"),
                 new Bug(STUBBORN, "greedy, and cannot be opened where schedules are made small"),
                 new Bug(ODD_ONE_OUT, "greedy, and without it the system cannot be opened",
                         new TreeMap<>(Map.of("only", "")), List.of()));
@@ -109,7 +111,7 @@ final class ToyTargets implements TargetFactory {
 
         @Override
         public Workload workload() {
-            return (count, rng) -> "greet";
+            return (count, rng) -> new Workload.Draw("greet");
         }
 
         @Override
@@ -244,7 +246,8 @@ final class ToyTargets implements TargetFactory {
                 }
                 LockSupport.parkNanos(20_000_000);
             }
-            while (bugs.contains(HANGING)) {
+            while (bugs.contains(HANGING)
+                    || bugs.contains(SLUGGISH) && Thread.currentThread().getName().equals("heddle-watched")) {
                 LockSupport.park();
             }
         }

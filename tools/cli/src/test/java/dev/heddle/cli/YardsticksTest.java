@@ -48,7 +48,7 @@ class YardsticksTest {
     @Test
     void searchThatCannotTriggerABugNamesTheRequiredSettings(@TempDir Path out) {
         CliRun run = distribution(
-                "fuzz", "raft", "--bug", "raft-66", "--executions", "1", "--seed", "1", "--out", out.toString());
+                "fuzz", "raft", "--bug", "raft-66", "--executions", "40", "--seed", "1", "--out", out.toString());
         assertEquals(ExitCode.OK, run.exit(), run.toString());
         assertTrue(run.err().contains("the bug raft-66 needs --network udp"), run.toString());
     }

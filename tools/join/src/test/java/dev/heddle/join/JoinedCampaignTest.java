@@ -172,8 +172,7 @@ class JoinedCampaignTest {
         JoinedCampaign other = join();
         one.queue(options(false));
         other.queue(options(false));
-        Tally tally = new Tally(
-                10, 20, 3, 2, Extent.NONE, new TreeMap<>(), new TreeMap<>(), new Coverage(), 2_000_000_000L);
+        Tally tally = new Tally(10, 20, 3, 2, Extent.NONE, new Coverage(), 2_000_000_000L);
         assertEquals(1, one.processes(tally).size());
         assertEquals(
                 Set.of("127.0.0.1:" + ports.get(0) + "  10 executions, 5/s",

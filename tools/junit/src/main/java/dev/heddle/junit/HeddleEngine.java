@@ -5,16 +5,19 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.TestVerdict;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -48,6 +51,9 @@ public final class HeddleEngine implements TestEngine {
     /** The names of the classes that this engine runs. */
     private static final Set<String> CLAIMED = ConcurrentHashMap.newKeySet();
 
+    /** The tests of other engines that this engine cannot run, including those that the build filters out later. */
+    private static final Queue<TestDescriptor> UNCLAIMED = new ConcurrentLinkedQueue<>();
+
     /** Called by the JUnit Platform. */
     public HeddleEngine() {}
 
@@ -74,6 +80,9 @@ public final class HeddleEngine implements TestEngine {
         @Override
         public FilterResult apply(TestDescriptor test) {
             boolean isOwn = test.getUniqueId().getEngineId().equals(Optional.of(ID));
+            if (isOn() && !isOwn && test.isTest() && !isClaimed(test)) {
+                UNCLAIMED.add(test);
+            }
             return FilterResult.includedIf(isOwn || !isClaimed(test));
         }
     }
@@ -126,7 +135,19 @@ public final class HeddleEngine implements TestEngine {
                 EmbeddedSuite.judgeAll(selected, settings(request));
         classes.forEach(type -> report(
                 type, results.getOrDefault(type.type, CompletableFuture.completedFuture(List.of())), request));
-        listener.executionFinished(root, TestExecutionResult.successful());
+        boolean complete = results.values().stream().noneMatch(CompletableFuture::isCompletedExceptionally);
+        listener.executionFinished(root,
+                isOn() && complete ? resultOfRun(results.values(), request) : TestExecutionResult.successful());
+    }
+
+    private static TestExecutionResult resultOfRun(
+            Collection<CompletableFuture<List<TestVerdict>>> classes, ExecutionRequest request) {
+        List<TestVerdict> unclaimed = UNCLAIMED.stream().filter(test -> test.getParent().isPresent()).limit(1)
+                .map(test -> TestVerdict.withoutClass(test.getDisplayName())).toList();
+        UNCLAIMED.clear();
+        return EmbeddedSuite
+                .failure(classes.stream().flatMap(type -> type.join().stream()).toList(), unclaimed, settings(request))
+                .map(TestExecutionResult::failed).orElse(TestExecutionResult.successful());
     }
 
     private static UnaryOperator<String> settings(ExecutionRequest request) {
@@ -140,7 +161,6 @@ public final class HeddleEngine implements TestEngine {
             List<TestVerdict> left = new ArrayList<>(verdicts.join());
             boolean excused = left.stream().anyMatch(verdict -> verdict.test().equals(TestProgress.FIXTURE))
                     || EmbeddedSuite.leavesOutTests(type.type, settings(request));
-            List<String> required = excused ? List.of() : type.selectedTests().orElse(List.of());
             for (TestDescriptor method : List.copyOf(type.getChildren())) {
                 List<TestVerdict> own = left.stream()
                         .filter(verdict -> TestSelection.isOf(verdict.test(), method.getDisplayName())).toList();
@@ -149,10 +169,12 @@ public final class HeddleEngine implements TestEngine {
                     reportMethod(method, own, listener);
                 } else if (searchesScenario(method)) {
                     listener.executionSkipped(method, "simulations cannot be nested, so run it as a plain test");
-                } else if (required.contains(method.getDisplayName())) {
+                } else if (!excused) {
                     listener.executionStarted(method);
                     listener.executionFinished(method, TestExecutionResult.failed(new IllegalStateException(
-                            "Heddle has found no test '" + method.getDisplayName() + "'; select its whole class")));
+                            "the test '" + method.getDisplayName()
+                                    + "' has no result in Heddle; if you have selected it"
+                                    + " alone, select its whole class")));
                 } else {
                     listener.executionSkipped(method, "it has no result in Heddle");
                 }
@@ -198,12 +220,10 @@ public final class HeddleEngine implements TestEngine {
     }
 
     private static TestExecutionResult result(TestVerdict verdict) {
-        return switch (verdict.outcome()) {
-            case FAILED, FLAKY -> TestExecutionResult.failed(EmbeddedSuite.failure(verdict));
-            case REJECTED -> TestExecutionResult.aborted(new TestAbortedException(String.join("\n", verdict.lines())));
-            case KNOWN, SKIPPED ->
-                TestExecutionResult.aborted(new TestAbortedException(verdict.headline()));
-            case PASSED, FIXED -> TestExecutionResult.successful();
+        return switch (verdict.outcome().status()) {
+            case FAILED -> TestExecutionResult.failed(EmbeddedSuite.failure(verdict));
+            case SKIPPED -> TestExecutionResult.aborted(new TestAbortedException(verdict.headline()));
+            case PASSED -> TestExecutionResult.successful();
         };
     }
 

@@ -1,10 +1,10 @@
 package dev.heddle.junit;
 
+import dev.heddle.runner.check.CallingTest;
 import dev.heddle.runner.check.CheckSettings;
 import dev.heddle.runner.check.ScenarioName;
 import dev.heddle.runner.check.StaleScheduleException;
 import dev.heddle.runner.check.TestCase;
-import dev.heddle.runner.check.Verdict;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ final class HeddleExtension implements TestTemplateInvocationContextProvider {
         Class<?> type = context.getRequiredTestClass();
         String scenario = (test.value() == void.class ? type : test.value()).getName();
         return check.cases(new ScenarioName(scenario, test.method()), type,
-                Verdict.ofMethod(type.getName(), method.getName()))
+                CallingTest.ofMethod(type.getName(), method.getName()))
                 .stream().map(CaseInvocation::new);
     }
 

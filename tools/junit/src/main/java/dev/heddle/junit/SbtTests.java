@@ -1,15 +1,15 @@
 package dev.heddle.junit;
 
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.check.PropertyNames;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.TestVerdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sbt.testing.AnnotatedFingerprint;
@@ -64,7 +64,7 @@ public final class SbtTests implements Framework {
             throw new UsageException("Heddle cannot filter tests by tags in sbt, but got '" + filter + "'; select"
                     + " classes or tests by their names, and pass the filter only to its own framework");
         });
-        return new Run(args, remoteArgs, loader, new AtomicInteger(), new AtomicInteger());
+        return new Run(args, remoteArgs, loader, new ConcurrentLinkedQueue<>());
     }
 
     private record Subclass(String superclassName, boolean isModule, boolean requireNoArgConstructor)
@@ -72,12 +72,9 @@ public final class SbtTests implements Framework {
 
     private record Annotated(String annotationName, boolean isModule) implements AnnotatedFingerprint {}
 
-    /**
-     * @param classes the number of classes that have run
-     * @param checked the number of tests that have passed or failed
-     */
-    private record Run(
-            String[] args, String[] remoteArgs, ClassLoader loader, AtomicInteger classes, AtomicInteger checked)
+    /** @param results the results of the classes that sbt has run */
+    private record Run(String[] args, String[] remoteArgs, ClassLoader loader,
+            Queue<CompletableFuture<List<TestVerdict>>> results)
             implements Runner {
         @Override
         public Task[] tasks(TaskDef[] classes) {
@@ -85,10 +82,10 @@ public final class SbtTests implements Framework {
             Map<Class<?>, List<String>> selected = new LinkedHashMap<>();
             Stream.of(classes).map(this::load).filter(EmbeddedSuite::hasTests)
                     .forEach(type -> selected.put(type, tests));
-            Map<Class<?>, CompletableFuture<List<TestVerdict>>> results =
+            Map<Class<?>, CompletableFuture<List<TestVerdict>>> judged =
                     EmbeddedSuite.judgeAll(selected, this::setting);
             return Stream.of(classes).map(type -> new OfClass(
-                    type, this, results.getOrDefault(load(type), CompletableFuture.completedFuture(List.of()))))
+                    type, this, judged.getOrDefault(load(type), CompletableFuture.completedFuture(List.of()))))
                     .toArray(Task[]::new);
         }
 
@@ -102,10 +99,14 @@ public final class SbtTests implements Framework {
 
         @Override
         public String done() {
-            boolean isPart = PropertyNames.setting("heddle.share", this::setting, System.getenv()).isPresent();
-            if (classes.get() > 0 && checked.get() == 0 && !isPart) {
-                throw new IllegalStateException("no test was checked; select tests by their full names, and enable at"
-                        + " least one");
+            // sbt reports the error of a class, unless the end of the run throws another.
+            if (!results.isEmpty() && results.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
+                EmbeddedSuite
+                        .failure(results.stream().flatMap(type -> type.join().stream()).toList(), List.of(),
+                                this::setting)
+                        .ifPresent(failure -> {
+                            throw new IllegalStateException(failure.getMessage());
+                        });
             }
             return "";
         }
@@ -126,13 +127,10 @@ public final class SbtTests implements Framework {
         @Override
         public Task[] execute(EventHandler handler, Logger[] loggers) {
             Stream.of(loggers).forEach(logger -> logger.info(taskDef.fullyQualifiedName() + ", in Heddle:"));
-            run.classes.incrementAndGet();
+            run.results.add(result);
             for (TestVerdict verdict : verdicts()) {
-                if (verdict.outcome() != TestVerdict.Kind.SKIPPED && verdict.outcome() != TestVerdict.Kind.REJECTED) {
-                    run.checked.incrementAndGet();
-                }
                 for (Logger logger : loggers) {
-                    verdict.lines().forEach(verdict.isFailure() ? logger::error : logger::info);
+                    EmbeddedSuite.lines(verdict).forEach(verdict.failsBuild() ? logger::error : logger::info);
                 }
                 handler.handle(new Result(verdict.className(), taskDef.fingerprint(), verdict));
             }
@@ -143,8 +141,6 @@ public final class SbtTests implements Framework {
             try {
                 return result.join();
             } catch (CompletionException e) {
-                // sbt reports this error, unless the end of the run throws another.
-                run.checked.incrementAndGet();
                 throw e.getCause() instanceof RuntimeException cause ? cause : e;
             }
         }
@@ -158,16 +154,16 @@ public final class SbtTests implements Framework {
 
         @Override
         public Status status() {
-            return switch (verdict.outcome()) {
-                case FAILED, FLAKY -> Status.Failure;
-                case REJECTED, KNOWN, SKIPPED -> Status.Skipped;
-                case PASSED, FIXED -> Status.Success;
+            return switch (verdict.outcome().status()) {
+                case FAILED -> Status.Failure;
+                case SKIPPED -> Status.Skipped;
+                case PASSED -> Status.Success;
             };
         }
 
         @Override
         public OptionalThrowable throwable() {
-            return verdict.isFailure()
+            return verdict.failsBuild()
                     ? new OptionalThrowable(EmbeddedSuite.failure(verdict))
                     : new OptionalThrowable();
         }

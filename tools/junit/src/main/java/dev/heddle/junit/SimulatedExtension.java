@@ -64,7 +64,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
                 () -> EmbeddedSuite.withRejectedTestsRun(outer, List.of(test), own)).stream()
                 .min(Comparator.comparing(TestVerdict::outcome))
                 .orElseThrow(() -> new TestAbortedException("the schedule that is replayed belongs to another test"));
-        if (worst.isFailure()) {
+        if (worst.failsBuild()) {
             throw EmbeddedSuite.failure(worst);
         } else if (!worst.hasPassed()) {
             throw new TestAbortedException(String.join(System.lineSeparator(), worst.lines()));

@@ -58,7 +58,7 @@ public final class SimulatedRunner extends Runner implements Filterable {
         for (TestVerdict verdict : EmbeddedSuite.judge(type, tests, OrderPlan.EXECUTIONS, System::getProperty)) {
             Description test = Description.createTestDescription(type, verdict.test());
             notifier.fireTestStarted(test);
-            if (verdict.isFailure()) {
+            if (verdict.failsBuild()) {
                 notifier.fireTestFailure(new Failure(test, EmbeddedSuite.failure(verdict)));
             } else if (!verdict.hasPassed()) {
                 notifier.fireTestAssumptionFailed(

@@ -14,6 +14,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.suite.SuiteResults;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
@@ -61,7 +62,6 @@ import sbt.testing.TestSelector;
 @SetSystemProperty(key = "heddle.executions", value = "30")
 @ClearSystemProperty(key = EntriesTest.TRACES)
 class EntriesTest {
-
     /** The property with the folder in which a test leaves a file if it runs for real. */
     static final String TRACES = "traces";
 
@@ -90,7 +90,6 @@ class EntriesTest {
     }
 
     abstract static class Ordinary {
-
         @Test
         void passes() {
             assertEquals(LocalDate.of(2026, 1, 1), LocalDate.now());
@@ -126,7 +125,6 @@ class EntriesTest {
     /** Public, as JUnit 4 demands. */
     @RunWith(SimulatedRunner.class)
     public static class InJunit4 {
-
         @org.junit.Test
         public void passes() {
             assertEquals(LocalDate.of(2026, 1, 1), LocalDate.now());
@@ -199,6 +197,10 @@ class EntriesTest {
         return results;
     }
 
+    private void assertNothingRanForReal() {
+        assertArrayEquals(new String[0], traces.toFile().list());
+    }
+
     private void assertOnlyTheSelectedTestRanForReal() {
         assertArrayEquals(new String[] {"selected"}, traces.toFile().list());
     }
@@ -206,9 +208,17 @@ class EntriesTest {
     @Test
     @SetSystemProperty(key = "heddle.test", value = "true")
     void theEngineRunsTheSelectedTestsInsteadOfJupiter() {
-        assertEquals(Map.of("passes", "SUCCESSFUL", "races", "FAILED", "isRejected", "SUCCESSFUL"),
-                launch(InGradle.class));
-        assertOnlyTheSelectedTestRanForReal();
+        assertEquals(Map.of("passes", "SUCCESSFUL", "races", "FAILED", "isRejected", "FAILED"), launch(InGradle.class));
+        assertNothingRanForReal();
+    }
+
+    @Test
+    @SetSystemProperty(key = "heddle.test", value = "true")
+    @SetSystemProperty(key = "heddle.acceptUnsupported", value = "true")
+    void theEngineSkipsAnAcceptedTestButNeedsAnother() {
+        assertEquals(Map.of("isRejected", "ABORTED", "Heddle", "FAILED"),
+                launch(DiscoverySelectors.selectMethod(InGradle.class, "isRejected")));
+        assertNothingRanForReal();
     }
 
     @Test
@@ -220,7 +230,8 @@ class EntriesTest {
     @Test
     @SetSystemProperty(key = "heddle.test", value = "true")
     void theEngineFailsASelectedTestThatItCannotFind() {
-        assertEquals(Map.of("each", "FAILED"), launch(DiscoverySelectors.selectMethod(RealRows.class, "each")));
+        assertEquals(Map.of("each", "FAILED", "Heddle", "FAILED"), launch(DiscoverySelectors.selectMethod(RealRows.class, "each")));
+        assertEquals("FAILED", launch(RealRows.class).get("each"));
     }
 
     @Test
@@ -245,10 +256,28 @@ class EntriesTest {
     @SetSystemProperty(key = "heddle.test", value = "true")
     void theEngineSkipsTheSearchOfAScenarioDespiteAFilter() {
         assertEquals(Map.of("passes", "SUCCESSFUL"), launch(WithScenario.class));
-        assertEquals(Map.of(), launch(DiscoverySelectors.selectMethod(WithScenario.class, "searches")));
+        assertEquals(Map.of("Heddle", "FAILED"),
+                launch(DiscoverySelectors.selectMethod(WithScenario.class, "searches")));
     }
 
     @Test
+    @SetSystemProperty(key = "heddle.executions", value = "1")
+    void theAnnotationFailsAnUnsupportedTest() {
+        assertEquals("FAILED", launch(Annotated.class).get("isRejected"));
+        assertNothingRanForReal();
+    }
+
+    @Test
+    @ClearSystemProperty(key = "heddle.schedule")
+    void theAnnotationIgnoresTheScheduleOfAnotherClass(@TempDir Path folder) throws IOException {
+        System.setProperty("heddle.schedule", Files.writeString(folder.resolve("other.schedule"),
+                "heddle-schedule 2\ntarget: test:Other#test\nnodes: 1\nnetwork: fifo\nseed: 0\n\n").toString());
+
+        assertEquals("FAILED", launch(Annotated.class).get("races"));
+    }
+
+    @Test
+    @SetSystemProperty(key = "heddle.acceptUnsupported", value = "true")
     void theAnnotationRunsTheSelectedTests() {
         assertEquals(Map.of("passes", "SUCCESSFUL", "races", "FAILED", "isRejected", "SUCCESSFUL"),
                 launch(Annotated.class));
@@ -282,9 +311,11 @@ class EntriesTest {
 
     @Test
     void theFrameworkReportsToSbt() {
-        assertEquals(Map.of("passes", Status.Success, "races", Status.Failure, "isRejected", Status.Success),
+        assertEquals(Map.of("passes", Status.Success, "races", Status.Failure, "isRejected", Status.Failure),
                 inSbt("passes", "races", "isRejected"));
-        assertOnlyTheSelectedTestRanForReal();
+        assertEquals(Map.of("passes", Status.Success, "isRejected", Status.Skipped),
+                inSbt("passes", "isRejected", "-Dheddle.acceptUnsupported=true"));
+        assertNothingRanForReal();
     }
 
     @Test

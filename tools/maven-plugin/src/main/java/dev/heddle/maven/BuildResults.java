@@ -1,7 +1,6 @@
 package dev.heddle.maven;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,11 +18,10 @@ import org.eclipse.aether.SessionData;
 /** The results of the goal {@code test} in the modules of one build, and the time that is left. Thread-safe. */
 final class BuildResults {
     private final Set<String> ended = new HashSet<>();
-    private final List<Path> files = new ArrayList<>();
+    private final Map<Path, ResultJson> runs = new LinkedHashMap<>();
     private final Map<MavenProject, MojoFailureException> deferred = new LinkedHashMap<>();
     private long spentNanos;
     private boolean tried;
-    private boolean checked;
 
     /** Returns the only instance for a goal in a build. */
     static BuildResults of(MavenSession session, String goal) {
@@ -37,11 +35,9 @@ final class BuildResults {
      * Records a run of Heddle.
      *
      * @param file the file of its results
-     * @param hasChecked true if a test has passed or failed
      */
-    synchronized void add(Path file, boolean hasChecked, long nanos) {
-        files.add(file);
-        checked |= hasChecked;
+    synchronized void add(Path file, ResultJson result, long nanos) {
+        runs.put(file, result);
         spentNanos += nanos;
     }
 
@@ -66,13 +62,17 @@ final class BuildResults {
         return ended.add(module) && ended.size() == expected;
     }
 
-    /** Returns true if no module has checked a test, although some have tried. */
+    /** Returns true if no module has tests, although the goal has looked for them. */
     synchronized boolean isUnchecked() {
-        return tried && !checked;
+        return tried && runs.isEmpty();
     }
 
     synchronized List<Path> files() {
-        return List.copyOf(files);
+        return List.copyOf(runs.keySet());
+    }
+
+    synchronized List<ResultJson> all() {
+        return List.copyOf(runs.values());
     }
 
     /** Records the failure of a module, after which the other modules still run. */

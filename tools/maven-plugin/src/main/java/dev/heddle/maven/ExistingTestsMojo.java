@@ -2,7 +2,6 @@ package dev.heddle.maven;
 
 import dev.heddle.harness.fuzz.Durations;
 import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.probe.TestLaunch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +39,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     private static final int FAILED = 10;
     private static final int REJECTED = 13;
 
+    private static final String SKIPPING = "; or leave the goal out with -Dheddle.skip";
+
     /** The properties of the command line that a replay does not need, or must not show. */
     private static final Pattern NOT_REPLAYED =
             Pattern.compile("(?i)(heddle|maven|aether|style)\\..*|(it\\.)?test|.*(password|secret|token|key).*");
@@ -68,6 +69,10 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     /** Lists the flaky tests in <code>src/test/heddle/known-flaky.txt</code>, so that they no longer fail the build. */
     @Parameter(property = "heddle.writeKnownFlaky", defaultValue = "false")
     private boolean writeKnownFlaky;
+
+    /** Lets the build pass although Heddle cannot run some tests. */
+    @Parameter(property = "heddle.acceptUnsupported", defaultValue = "false")
+    private boolean acceptUnsupported;
 
     /** The seed of all random choices (default: 1). */
     @Parameter(property = "heddle.seed")
@@ -136,16 +141,13 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         Path temporary = Files.createTempDirectory(Files.createDirectories(base().resolve(out())), "probe-");
         try {
             TestLaunch launch = runner.probe(session(), lifecycle, plugins, temporary).orElse(null);
-            if (launch != null && !launch.unsupported().isEmpty()) {
-                getLog().warn("not checked, because they belong to no class: " + Quantity.of(
-                        launch.unsupported().size(), "test") + ", such as '" + launch.unsupported().get(0) + "'");
-            }
-            if (launch == null || launch.tests().isEmpty()) {
+            if (launch == null || launch.tests().isEmpty() && launch.unsupported().isEmpty()) {
                 getLog().info("there are no tests");
                 return Optional.empty();
             }
             Path selected = Files.write(temporary.resolve("tests"), launch.tests());
             ResultJson result = heddle(options(launch, folder).put("--selected", selected)
+                    .put("--without-class", launch.unsupported().stream().findFirst().orElse(null))
                     .put("--time", timeLeft(remaining)).putAll("--classpath", classPath(launch, temporary)), launch,
                     List.of("-Dheddle.replay=" + replayCommand(), "-Dheddle.module=" + base()));
             int exit = (int) result.number("exit");
@@ -154,9 +156,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             }
             getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
             Path saved = folder.resolve("tests-" + (share == null ? "1/1" : share).replace("/", "-of-") + ".txt");
-            results().add(saved, share != null || exit != USAGE && result.objects("tests").stream()
-                    .anyMatch(verdict -> !verdict.text("outcome").matches("rejected|skipped")),
-                    WallClock.nanos() - startNanos);
+            results().add(saved, result, WallClock.nanos() - startNanos);
             return Optional.of(result);
         } finally {
             FileUtils.deleteDirectory(temporary.toFile());
@@ -181,6 +181,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 .put("--schedule", schedule == null ? null : shown.apply(Path.of(schedule)))
                 .put("--begins-at", schedule == null ? beginsAt : null).put("--share", schedule == null ? share : null)
                 .add(writeKnownFlaky ? List.of("--write-known-flaky") : List.of())
+                .add(acceptUnsupported ? List.of("--accept-unsupported") : List.of())
                 .put("--corpus", shown.apply(corpus())).put("--reports", reports()).put("--out", shown.apply(folder));
     }
 
@@ -239,8 +240,9 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         }
     }
 
+    /** Returns the failure of a run. One that has checked no test is left to the verdict on the whole build. */
     private static Optional<MojoFailureException> failureOf(ResultJson result) {
-        return Optional.of(result).filter(json -> json.number("exit") == FAILED)
+        return Optional.of(result).filter(json -> json.number("exit") == FAILED || json.number("exit") == REJECTED)
                 .map(json -> new MojoFailureException(
                         json.text("message") + "; see above, and " + json.text("report")));
     }
@@ -259,15 +261,20 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         if (!results().recordEnd(project().getId(), skipped, modulesWithGoal())) {
             return;
         } else if (results().isUnchecked()) {
-            throw new MojoFailureException("no test was checked: all were rejected or skipped, or there are none; see"
-                    + " above, or leave the goal out with -Dheddle.skip");
+            throw new MojoFailureException("no test was checked: the build has none" + SKIPPING);
         }
-        if (modules().size() > 1 && schedule == null && !results().files().isEmpty()) {
+        List<ResultJson> all = results().all();
+        if (modules().size() > 1 && schedule == null && !all.isEmpty()) {
             Path folder = Path.of(session().getExecutionRootDirectory(), "target", "heddle", goalName() + "-summary");
-            ResultJson all = heddle(new Options("merge", "--partial").put("--out", folder)
-                    .add(results().files().stream().map(Path::toString).toList()));
-            getLog().info("all modules: " + all.text("message") + "; as Markdown in " + all.text("markdown"));
+            boolean shard = share != null && !share.equals("1/1");
+            ResultJson sum = heddle(new Options("merge").add(shard ? List.of("--partial") : List.of())
+                    .put("--out", folder).add(results().files().stream().map(Path::toString).toList()));
+            getLog().info("all modules: " + sum.text("message") + "; as Markdown in " + sum.text("markdown"));
             results().failDeferred(session().getResult(), project());
+            all = List.of(sum);
+        }
+        if (!all.isEmpty() && all.stream().allMatch(result -> result.number("exit") == USAGE)) {
+            throw new MojoFailureException(all.get(0).text("message") + SKIPPING);
         }
     }
 }

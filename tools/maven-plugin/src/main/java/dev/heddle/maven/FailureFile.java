@@ -35,6 +35,11 @@ record FailureFile(Path file, Map<Object, Object> build) {
         }
     }
 
+    /** Returns true if the goal <code>fuzz</code> has run in this build. */
+    boolean wasSearched() {
+        return build.containsKey(file.toString());
+    }
+
     List<String> lines() throws IOException {
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }

@@ -18,7 +18,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
  * Searches for violations in random executions of scenarios. Violations are saved, minimized and reported. This goal
- * fails the build if invoked directly; if bound to a phase, it leaves that to <code>verify</code>.
+ * fails the build, unless it can leave that to the goal <code>verify</code>.
  */
 @Mojo(name = "fuzz", defaultPhase = LifecyclePhase.INTEGRATION_TEST,
         requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
@@ -136,9 +136,15 @@ final class FuzzMojo extends HeddleMojo {
         }
         failureFile().add(violations);
         requireNoErrors(errors);
-        if (calledDirectly()) {
+        if (calledDirectly() || !isVerifiedLater()) {
             requireNoViolations(violations);
         }
+    }
+
+    /** Returns true if this build is going to run the goal <code>verify</code>. */
+    private boolean isVerifiedLater() {
+        return isBound(project(), "verify")
+                && session().getGoals().stream().anyMatch(List.of("verify", "install", "deploy")::contains);
     }
 
     private Case fuzz(String scenario, String seedOfAll) throws IOException {

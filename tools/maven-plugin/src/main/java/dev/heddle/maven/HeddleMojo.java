@@ -186,10 +186,13 @@ abstract class HeddleMojo extends AbstractMojo {
 
     /** Returns the number of modules in which this goal runs. */
     final long modulesWithGoal() {
-        return modules().stream().map(module -> module.getPlugin(execution.getPlugin().getKey()))
-                .filter(plugin -> calledDirectly() || plugin != null && plugin.getExecutions().stream()
-                        .anyMatch(bound -> bound.getGoals().contains(execution.getGoal())))
-                .count();
+        return modules().stream().filter(module -> calledDirectly() || isBound(module, execution.getGoal())).count();
+    }
+
+    /** Returns true if a module's POM has an execution of a goal of this plugin. */
+    final boolean isBound(MavenProject module, String goal) {
+        Plugin plugin = module.getPlugin(execution.getPlugin().getKey());
+        return plugin != null && plugin.getExecutions().stream().anyMatch(bound -> bound.getGoals().contains(goal));
     }
 
     final MavenSession session() {

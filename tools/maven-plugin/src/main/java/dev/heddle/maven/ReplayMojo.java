@@ -30,7 +30,10 @@ final class ReplayMojo extends HeddleMojo {
     @Override
     void run() throws IOException, MojoExecutionException, MojoFailureException {
         List<String> files = schedules == null || schedules.isEmpty() ? corpusSchedules() : schedules;
-        if (files.isEmpty()) {
+        if (files.isEmpty() && calledDirectly() && modules().size() == 1) {
+            throw new MojoFailureException("nothing was replayed, because there are no schedules in " + corpus()
+                    + "; copy one there, or name it with -Dheddle.schedules=FILE");
+        } else if (files.isEmpty()) {
             getLog().info("there are no schedules in " + corpus());
             return;
         }

@@ -6,7 +6,7 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 
-/** Fails the build if the goal <code>fuzz</code> found a violation. */
+/** Fails the build if the goal <code>fuzz</code> found a violation, or did not run. */
 @Mojo(name = "verify", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true)
 final class VerifyMojo extends HeddleMojo {
     @Override
@@ -15,6 +15,9 @@ final class VerifyMojo extends HeddleMojo {
         if (!failures.isEmpty()) {
             throw new MojoFailureException(String.join(System.lineSeparator(), failures) + System.lineSeparator()
                     + "see above, and the reports in " + relative(reports()));
+        } else if (!failureFile().wasSearched()) {
+            throw new MojoFailureException("no scenario was checked, because the goal fuzz has not run in this build;"
+                    + " add it to the plugin's execution, before verify");
         }
     }
 }

@@ -20,7 +20,7 @@ class BuildResultsTest {
 
     @Test
     void oneModuleWithATestIsEnough() {
-        results.add(Path.of("model"), true, 1);
+        results.add(Path.of("model"), new ResultJson(Map.of()), 1);
         results.recordEnd("model", false, 2);
         results.recordEnd("service", false, 2);
         assertFalse(results.isUnchecked());
@@ -36,7 +36,7 @@ class BuildResultsTest {
     void aModuleGetsItsShareOfTheTimeThatIsLeft() {
         Map<String, Long> sizes = Map.of("model", 2L, "service", 6L, "web", 2L);
         assertEquals(200, results.nanosFor("model", 1000, sizes));
-        results.add(Path.of("model"), true, 40);
+        results.add(Path.of("model"), new ResultJson(Map.of()), 40);
         results.recordEnd("model", false, 3);
         assertEquals(720, results.nanosFor("service", 1000, sizes));
     }

@@ -39,9 +39,10 @@ public final class Translation {
         return value instanceof String ? value : scenario.readObject(program.write(value), client);
     }
 
-    /** Returns true if the scenario has a class with the name of an object's class. */
-    public boolean isKnownToScenario(Object object) {
-        return ClassNames.load(object.getClass().getName(), scenarioLoader) != null;
+    /** Returns true if the scenario has a different class with the name of an object's class. */
+    public boolean hasOtherClassFor(Object object) {
+        Class<?> own = ClassNames.load(object.getClass().getName(), scenarioLoader);
+        return own != null && own != object.getClass();
     }
 
     /** Returns true if an object of the program has a text from which it can be built again. */

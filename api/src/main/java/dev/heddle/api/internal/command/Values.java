@@ -4,15 +4,21 @@ import dev.heddle.api.internal.reflection.Scala;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.Period;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Currency;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,6 +68,12 @@ final class Values {
         FACTORIES.put(LocalDate.class, LocalDate::parse);
         FACTORIES.put(LocalTime.class, LocalTime::parse);
         FACTORIES.put(LocalDateTime.class, LocalDateTime::parse);
+        FACTORIES.put(OffsetDateTime.class, OffsetDateTime::parse);
+        FACTORIES.put(ZonedDateTime.class, ZonedDateTime::parse);
+        FACTORIES.put(YearMonth.class, YearMonth::parse);
+        FACTORIES.put(Period.class, Period::parse);
+        FACTORIES.put(URI.class, URI::create);
+        FACTORIES.put(Currency.class, Currency::getInstance);
     }
 
     private Values() {}

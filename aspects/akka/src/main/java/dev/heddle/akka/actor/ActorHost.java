@@ -13,6 +13,7 @@ import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
@@ -80,8 +81,8 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
      */
     public abstract String nameOf(String address, String path);
 
-    /** Returns the text of an answer to a client. */
-    protected abstract String responseText(Object message);
+    /** Returns the reply that a client gets for an answer; see {@link Reply#error}. */
+    protected abstract Reply reply(Object message, boolean error);
 
     /** Called before Akka enqueues a message. Returns true if the message goes to the network instead, or is lost. */
     protected boolean diverts(ScheduledMailbox receiver, Envelope envelope) {
@@ -178,7 +179,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
             Activity.current().answered(client);
-            port.respond(new Response(from, client, operation, responseText(message), error));
+            port.respond(new Response(from, client, operation, reply(message, error)));
         }
     }
 }

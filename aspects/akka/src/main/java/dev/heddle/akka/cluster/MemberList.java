@@ -15,7 +15,6 @@ import java.util.stream.StreamSupport;
 
 /** The members of a cluster, as one actor system knows them. Akka Cluster may be missing on the class path. */
 public final class MemberList implements KnownMembers {
-
     /** The empty list, for a system without a cluster. */
     public static final MemberList NONE = new MemberList(null, null);
 
@@ -44,6 +43,11 @@ public final class MemberList implements KnownMembers {
     /** Returns the names of an actor system and of its data center, as in {@code shop/default}. */
     public static String dataCenter(ActorSystem system) {
         return system.name() + "/" + Cluster.get(system).selfDataCenter();
+    }
+
+    /** Returns true if an actor system is or was a full member of its cluster. */
+    public static boolean wasMember(ActorSystem system) {
+        return Cluster.get(system).selfMember().upNumber() != Integer.MAX_VALUE;
     }
 
     /** Returns true once an actor system has left its cluster. */

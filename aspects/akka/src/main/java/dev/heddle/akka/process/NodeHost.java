@@ -18,6 +18,7 @@ import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.akka.service.DatabaseCalls;
 import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.system.cluster.ActorProcess;
 import dev.heddle.system.cluster.ClusterEnvironment;
@@ -141,8 +142,8 @@ final class NodeHost extends RemotingHost
     }
 
     @Override
-    protected String responseText(Object message) {
-        return messages.responseText(message);
+    protected Reply reply(Object message, boolean error) {
+        return messages.reply(message, error);
     }
 
     @Override
@@ -164,6 +165,11 @@ final class NodeHost extends RemotingHost
     @Override
     public boolean hasJoined() {
         return systems.clustered() == null || members().voting().contains(name());
+    }
+
+    @Override
+    public boolean wasMember() {
+        return systems.clustered() != null && MemberList.wasMember(systems.clustered());
     }
 
     @Override

@@ -11,6 +11,7 @@ import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.suite.TestProgram;
@@ -133,7 +134,7 @@ public final class TestHost extends RemotingHost {
     }
 
     @Override
-    protected String responseText(Object message) {
+    protected Reply reply(Object message, boolean error) {
         throw new IllegalStateException("tests have no clients");
     }
 

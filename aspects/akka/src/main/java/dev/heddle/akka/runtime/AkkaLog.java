@@ -1,5 +1,6 @@
 package dev.heddle.akka.runtime;
 
+import akka.event.Logging;
 import akka.event.Logging.Error;
 import akka.event.Logging.LogEvent;
 import dev.heddle.harness.log.ApplicationLog;
@@ -15,10 +16,14 @@ public final class AkkaLog {
     /** Adds an event to the log of the running execution; returns false if there is none. */
     public static boolean takes(Object event) {
         ApplicationLog log = ApplicationLog.current();
-        if (log != null && log.recording() && event instanceof LogEvent logged) {
-            Throwable cause = event instanceof Error error ? error.cause() : null;
+        if (log != null && event instanceof LogEvent logged && (log.recording() || event instanceof Error)) {
+            Throwable cause = event instanceof Error error && hasCause(error) ? error.cause() : null;
             log.add(LEVELS[logged.level()], SimulatedJvm.withoutEffect(() -> ObjectText.of(logged.message())), cause);
         }
         return log != null;
+    }
+
+    private static boolean hasCause(Error error) {
+        return error.cause() != Logging.noCause();
     }
 }

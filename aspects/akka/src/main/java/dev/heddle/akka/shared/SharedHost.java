@@ -17,16 +17,16 @@ import dev.heddle.akka.actor.ControlledCell;
 import dev.heddle.akka.actor.ScheduledMailbox;
 import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.akka.service.DatabaseCalls;
-import dev.heddle.api.Commands;
+import dev.heddle.api.internal.ClientCommands;
 import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.system.journal.Database;
-import dev.heddle.system.scenario.ScenarioSystem;
 import dev.heddle.system.service.ServiceCalls;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
     private static final String EVENT_STREAM = "/system/eventstream";
 
     final PendingAsks asks = new PendingAsks();
-    private final Commands commands;
+    private final ClientCommands commands;
     private final ServiceCalls services;
     private final DatabaseCalls database = new DatabaseCalls(this, new Database());
     private final Map<String, NodeSlot> byName = new HashMap<>();
@@ -65,7 +65,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
     SharedHost(SimulatedJvm jvm, Definition definition, List<Node> nodes, ServiceCalls services) {
         super(jvm, definition.messageText, definition.corruptions);
         this.services = services;
-        commands = definition.commands();
+        commands = definition.clientCommands();
         for (Node node : nodes) {
             slots.add(new NodeSlot(node));
             byName.put(node.name(), slot(node));
@@ -101,8 +101,8 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
     }
 
     @Override
-    protected String responseText(Object message) {
-        return ScenarioSystem.responseText(commands, message);
+    protected Reply reply(Object message, boolean error) {
+        return commands.reply(message, error, null);
     }
 
     // ---- actors and their nodes ----

@@ -39,16 +39,29 @@ class DrawnCommandsTest {
                 .check(answersAgain(Duration.ofSeconds(1), rng -> new Add(1))));
     }
 
+    @Test
+    void aQueryGoesToTheNodesOfSimilarCommands() {
+        DrawnCommands commands = (DrawnCommands) shop();
+
+        assertTrue(commands.getsSimilar("buy 1234", "cart"));
+        assertFalse(commands.getsSimilar("buy 1234", "bank"));
+        assertTrue(commands.getsSimilar("go", "cart") && commands.getsSimilar("go", "bank"));
+        assertFalse(commands.getsSimilar("pay", "cart"));
+        assertTrue(commands.getsSimilar("/items/first Add[item=77]", "cart"));
+        assertFalse(commands.getsSimilar("Add[item=77]", "cart"));
+    }
+
     /** Minimizing tries other nodes for a command, and must not invent commands that clients never send. */
     @Test
-    void aCommandGoesToItsNodesOnly() {
-        Commands commands = shop();
-        assertTrue(commands.sends("buy 1234", "cart"));
-        assertFalse(commands.sends("buy 1234", "bank"));
-        assertTrue(commands.sends("go", "cart") && commands.sends("go", "bank"));
-        assertFalse(commands.sends("pay", "cart"));
-        assertTrue(commands.sends("/items/first Add[item=77]", "cart"));
-        assertFalse(commands.sends("Add[item=77]", "cart"));
+    void aCommandIsRedirectedOnlyIfEachOfItsPossibleSourcesAllowsThat() {
+        var cart = node("cart", n -> Props.empty());
+        var bank = node("bank", n -> Props.empty());
+        DrawnCommands commands = (DrawnCommands) commands(
+                Scenario.of(cart, bank).clientsSend(rng -> "get 1").clientsSend(bank, rng -> "get 2"));
+
+        assertTrue(commands.canRedirect("get 1", "cart", "bank"));
+        assertFalse(commands.canRedirect("get 2", "bank", "cart"));
+        assertFalse(shop().sends("/items/first Add[item=77]", "bank"));
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
@@ -26,8 +25,8 @@ import java.util.function.Predicate;
  * <p>There are no false alarms. An operation without an answer, or with an answer of unknown meaning, may have taken
  * effect at any time since its invocation, or never. An operation that the client retried or the network duplicated is
  * one operation, and its first result counts. A refusal counts only while there is one copy of the command, because it
- * does not tell which copy was refused. If a search reaches its limit, the part is no longer checked and {@link
- * #undecided()} counts the execution.
+ * does not tell which copy was refused. If a search reaches its limit, the part is no longer checked, and the
+ * execution is {@linkplain Monitor#gaveUp undecided}.
  *
  * @param <S> the state of the data
  */
@@ -41,7 +40,6 @@ public final class Linearizability<S> implements Invariant {
     private final Answers answers;
     private final int bound;
     private final boolean repeating;
-    private final AtomicLong undecided = new AtomicLong();
 
     private Linearizability(Model<S> model, Answers answers, int bound, boolean repeating) {
         this.model = model;
@@ -96,11 +94,6 @@ public final class Linearizability<S> implements Invariant {
     }
 
     @Override
-    public long undecided() {
-        return undecided.get();
-    }
-
-    @Override
     public String needs() {
         return "an answer to a client's command that is a result";
     }
@@ -124,7 +117,7 @@ public final class Linearizability<S> implements Invariant {
         private final Map<String, Part<S>> parts = new HashMap<>();
         private final List<Tracked> operations = new ArrayList<>();
         private int seen;
-        private boolean counted;
+        private boolean gaveUp;
         private boolean judged;
 
         @Override
@@ -146,7 +139,7 @@ public final class Linearizability<S> implements Invariant {
                     if (verdict == Verdict.NOT_LINEARIZABLE) {
                         return violation(cluster, event, operation);
                     }
-                    count(verdict);
+                    gaveUp |= verdict == Verdict.UNKNOWN;
                 }
             }
             return null;
@@ -188,11 +181,9 @@ public final class Linearizability<S> implements Invariant {
             return Verdict.LINEARIZABLE;
         }
 
-        private void count(Verdict verdict) {
-            if (verdict == Verdict.UNKNOWN && !counted) {
-                counted = true;
-                undecided.incrementAndGet();
-            }
+        @Override
+        public boolean gaveUp() {
+            return gaveUp;
         }
 
         private Violation violation(Cluster cluster, ClientEvent event, Tracked operation) {

@@ -1,6 +1,7 @@
 package dev.heddle.invariants.linearizability;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -187,7 +188,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void undecidedHistoryIsCountedOnceAndIsNotAViolation() {
+    void undecidedHistoryIsReportedAndIsNotAViolation() {
         Linearizability<String> small = invariant.withBound(3);
         monitor = small.newMonitor();
         for (int i = 0; i < 4; i++) {
@@ -196,8 +197,9 @@ class LinearizabilityTest {
         ask(4, "get k");
         tell(4, "x");
         tell(0, "ok");
-        assertEquals(1, small.undecided());
+        assertTrue(monitor.gaveUp());
         monitor = small.newMonitor();
+        assertFalse(monitor.gaveUp());
         events.clear();
         ask(0, "get k");
         breaks(0, "x", "no order of the operations on k explains the answers: c0 get k -> x [1-2]");

@@ -56,8 +56,8 @@ public final class DistributionOptions {
         }
 
         @Override
-        public boolean isPart() {
-            return true;
+        public long executionsOf(long campaign) {
+            return campaign / of + (number <= campaign % of ? 1 : 0);
         }
 
         /** @throws UsageException if the text does not have the form K/N */

@@ -47,8 +47,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("notCovered", result.notCovered())
                 .put("races", result.caveats().races())
                 .put("leaks", tally().extent().leaks().lines())
-                .put("undecided", tally().undecided())
-                .put("unchecked", result.unchecked().clauses())
+                .put("undecided", tally().extent().undecided())
+                .put("unchecked", result.evidence().gaps())
                 .put("faultsWithoutEffect", result.idleFaults())
                 .put("coverage", tally().coverage() == null ? null : CoverageReport.of(result).json())
                 .put("report", result.report());

@@ -8,6 +8,7 @@ import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -43,13 +44,12 @@ public record ReplayVerdict(
     private static ReplayVerdict judged(ScheduleFile source, Replay.Result result, Violation met) {
         String expected = source.schedule().header().violation();
         if (met == null) {
-            String undecided = result.undecided().isEmpty()
-                    ? ""
-                    : "; undecided because a limit was reached: " + String.join(", ", result.undecided());
+            Verdict verdict = result.verdict();
+            String reason = verdict.passed() ? "" : "; but " + verdict.reason();
             return expected.isEmpty()
-                    ? of(source, result, ExitCode.OK, "no violation, and none is recorded" + undecided)
+                    ? of(source, result, verdict.exit(), "no violation, and none is recorded" + reason)
                     : of(source, result, ExitCode.NOT_REPRODUCED,
-                            "the recorded violation (" + expected + ") did not occur" + undecided);
+                            "the recorded violation (" + expected + ") did not occur" + reason);
         }
         String what = met.invariant() + ": " + met.detail();
         if (expected.isEmpty()) {

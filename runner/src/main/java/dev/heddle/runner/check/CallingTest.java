@@ -8,32 +8,32 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Builds the failures of a test.
+ * The test that has called Heddle. It builds the failures of its cases.
  *
  * @param method the test method
  * @param stack the stack trace of failures
  */
-public record Verdict(String testClass, String method, StackTraceElement[] stack) {
+public record CallingTest(String testClass, String method, StackTraceElement[] stack) {
     private static final String RUNNER = "dev.heddle.runner.";
     private static final int MAX_CAUSES = 16;
 
-    /** Returns the builder for a test method. The stack trace of failures contains only this method. */
-    public static Verdict ofMethod(String testClass, String method) {
-        return new Verdict(testClass, method,
+    /** Returns a test method. The stack trace of failures contains only this method. */
+    public static CallingTest ofMethod(String testClass, String method) {
+        return new CallingTest(testClass, method,
                 new StackTraceElement[] {new StackTraceElement(testClass, method, null, -1)});
     }
 
     /**
-     * Returns the builder for the test that called {@code Heddle}. The stack trace of failures begins with the caller.
+     * Returns the test that called {@code Heddle}. The stack trace of failures begins with the caller.
      */
-    static Verdict ofCaller(String scenario) {
+    static CallingTest ofCaller(String scenario) {
         List<StackTraceElement> stack = Stream.of(new Throwable().getStackTrace())
                 .dropWhile(frame -> frame.getClassName().startsWith("dev.heddle.Heddle")
                         || frame.getClassName().startsWith(RUNNER))
                 .toList();
         StackTraceElement caller = stack.get(0);
         String method = caller.getMethodName().contains("$") ? scenario : caller.getMethodName();
-        return new Verdict(caller.getClassName(), method, stack.toArray(StackTraceElement[]::new));
+        return new CallingTest(caller.getClassName(), method, stack.toArray(StackTraceElement[]::new));
     }
 
     /**

@@ -1,0 +1,119 @@
+package dev.heddle.api.internal;
+
+import dev.heddle.api.internal.command.CommandText;
+import dev.heddle.api.internal.reflection.Scala;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.jvm.SimulatedJvm;
+import java.util.function.Supplier;
+
+/**
+ * An answer of the application, as properties read it. They get the object itself. A copy is needed only if the
+ * application changes the object later, or has another version of its class.
+ */
+public abstract sealed class KeptAnswer {
+    final Object original;
+
+    private KeptAnswer(Object original) {
+        this.original = original;
+    }
+
+    /** Keeps an answer that a client gets now. */
+    static KeptAnswer of(Object answer, CommandText copies) {
+        return SimulatedJvm.withoutEffect(() -> new Own(answer, copies));
+    }
+
+    /** Keeps an answer that could not be copied to the scenario's class of the same name, for a reason. */
+    static KeptAnswer ofOtherVersion(Object answer, String reason) {
+        return new OfOtherVersion(answer, reason);
+    }
+
+    /**
+     * Returns the answer of a reply, for a property that takes answers of any class.
+     *
+     * @throws HookError if a needed copy is impossible
+     */
+    public static Object in(Reply reply) {
+        KeptAnswer kept = (KeptAnswer) reply.value();
+        // An exception has no copy, and a property that takes it for an unknown answer is right.
+        return reply.error() && kept instanceof OfOtherVersion ? kept.original : kept.as(Object.class);
+    }
+
+    /** Returns true if the answer has a type, or another version of that type. */
+    abstract boolean isA(Class<?> type);
+
+    /**
+     * Returns the answer as it was given.
+     *
+     * @throws HookError if a needed copy is impossible
+     */
+    abstract <T> T as(Class<T> type);
+
+    HookError noCopy(String problem, String reason, String remedy) {
+        return HookError.wrong("a property", "reads an answer of the class " + original.getClass().getSimpleName()
+                + ", which " + problem + " and cannot be copied (" + reason.split(";")[0] + "); " + remedy);
+    }
+
+    private static final class Own extends KeptAnswer {
+        /** The answer's contents when it was given; the answer itself if it is immutable. */
+        private final Object snapshot;
+        private final Supplier<Object> copier;
+        private Object copy;
+
+        Own(Object answer, CommandText copies) {
+            super(answer);
+            snapshot = ObjectText.capture(answer);
+            copier = snapshot == answer ? null : copier(answer, copies);
+        }
+
+        private static Supplier<Object> copier(Object answer, CommandText copies) {
+            try {
+                String text = copies.write(answer);
+                return () -> copies.read(text, address -> null);
+            } catch (RuntimeException e) {
+                return () -> {
+                    throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+                };
+            }
+        }
+
+        @Override
+        boolean isA(Class<?> type) {
+            return type.isInstance(original);
+        }
+
+        @Override
+        <T> T as(Class<T> type) {
+            try {
+                if (copy == null && snapshot != original
+                        && ObjectText.differ(snapshot, ObjectText.capture(original), false)) {
+                    copy = copier.get();
+                }
+                return type.cast(copy == null ? original : copy);
+            } catch (IllegalArgumentException | ClassCastException e) {
+                throw noCopy("the application has changed since", e.getMessage(), "answer with an immutable copy");
+            }
+        }
+    }
+
+    private static final class OfOtherVersion extends KeptAnswer {
+        private final String reason;
+
+        OfOtherVersion(Object answer, String reason) {
+            super(answer);
+            this.reason = reason;
+        }
+
+        @Override
+        boolean isA(Class<?> type) {
+            return Scala.isA(original.getClass(), type.getName());
+        }
+
+        @Override
+        <T> T as(Class<T> type) {
+            throw noCopy("has another class path", reason,
+                    "use answers that are the same in all versions, such as strings or HTTP");
+        }
+    }
+}

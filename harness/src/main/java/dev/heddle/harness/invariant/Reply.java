@@ -1,0 +1,15 @@
+package dev.heddle.harness.invariant;
+
+/**
+ * The contents of an answer to a client.
+ *
+ * @param text the answer in traces and explanations
+ * @param value the answer for the target's own invariants; the engine does not look at it
+ * @param error true if the answer only says that the system has failed, like the HTTP status 503
+ */
+public record Reply(String text, Object value, boolean error) {
+    /** Creates an answer that is a string, and not an error. */
+    public Reply(String text) {
+        this(text, text, false);
+    }
+}

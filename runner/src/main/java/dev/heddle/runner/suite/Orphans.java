@@ -1,0 +1,29 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.loading.PlainClassLoader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/** The saved schedules whose tests no longer exist. */
+final class Orphans {
+    private Orphans() {}
+
+    /** Returns a remark for each kept schedule whose class is not on the class path. */
+    static List<Remark> withoutClass(SuiteOptions options) {
+        try (PlainClassLoader loader = new PlainClassLoader(options.classes().path())) {
+            return options.kept().stream().map(SuiteOptions::subject).map(TestSelection::className)
+                    .filter(name -> loader.getResource(name.replace('.', '/') + ".class") == null).map(Orphans::remark)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Remark remark(String test) {
+        return new Remark(Remark.Topic.SOUGHT,
+                "the saved schedule of " + test + ", which does not exist (correct its target, or delete it)");
+    }
+}

@@ -1,0 +1,180 @@
+package dev.heddle.runner.verdict;
+
+import dev.heddle.harness.fuzz.Extent;
+import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.Quantity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The facts by which a search without a failure earns its pass.
+ *
+ * @param selected the invariants that were to be checked
+ * @param planned the number of executions that had to run, or {@link #UNPLANNED}
+ */
+public record SearchEvidence(Target target, List<Invariant> selected, Tally tally, long planned) {
+    /** The planned executions of a search with a time limit. */
+    public static final long UNPLANNED = -1;
+
+    static final String AT_LIMIT =
+            "look for a livelock, which keeps the system from coming to rest, or raise the bound of the check";
+
+    private static final String NOTHING = "the search checked nothing: ";
+
+    /** Returns a sentence about the first requirement of a pass that the search has not met. */
+    Optional<String> missing() {
+        if (planned == 0) {
+            // There are more shards than executions. The merge of all shards is judged again.
+            return Optional.empty();
+        }
+        return Stream.<Supplier<Optional<String>>>of(this::lostExecutions, this::notStarted, this::notUp,
+                this::notReady, this::onlyErrors, this::nothingToCheck, this::undecidedProperty)
+                .flatMap(requirement -> requirement.get().stream()).findFirst();
+    }
+
+    private Optional<String> lostExecutions() {
+        long due = Math.max(planned, tally.executions());
+        long ended = extent().executions();
+        return when(tally.executions() == 0, NOTHING + "it ended before its first execution; give it more time")
+                .or(() -> when(ended < due, Quantity.of(due - ended) + " of " + Quantity.of(due, "execution")
+                        + " were lost, and have no result; run the search again"));
+    }
+
+    private Optional<String> notStarted() {
+        long count = extent().count(ExecutionEnd.NOT_STARTED);
+        return when(isHalf(count),
+                inSome(count, "a server never accepted clients") + "; check its arguments and files");
+    }
+
+    private Optional<String> notUp() {
+        return extent().remarks().keySet().stream().filter(remark -> remark.topic() == Topic.NOT_UP)
+                .filter(remark -> extent().count(remark)
+                        >= extent().count(new Remark(Topic.CAME_UP, remark.subject(), "")))
+                .map(remark -> remark.subject() + " did not come up in " + share(extent().count(remark)) + ": "
+                        + remark.text())
+                .findFirst();
+    }
+
+    private Optional<String> notReady() {
+        long count = extent().count(ExecutionEnd.NOT_STARTED) + extent().count(ExecutionEnd.NOT_READY);
+        return when(isHalf(count), inSome(count, "the condition of readyWhen never became true")
+                + "; correct it, or fix the application's start");
+    }
+
+    private Optional<String> onlyErrors() {
+        return when(tally.answers() > 0 && extent().texts(Topic.SERVED).isEmpty(),
+                "the application served no client: all of " + Quantity.of(tally.answers(), "answer") + " were errors,"
+                        + " such as an HTTP status 500; add Property.staysAvailable to have one explained");
+    }
+
+    private Optional<String> nothingToCheck() {
+        // Each violation that has not ended the search was accepted.
+        if (extent().count(ExecutionEnd.FIND) == tally.executions()) {
+            return Optional.of(NOTHING + "every execution ended at an accepted find; fix that bug first");
+        }
+        List<Invariant> decisive = properties().isEmpty() ? selected : properties();
+        return when(isIdle() || decisive.stream().allMatch(this::wasNeverTried), NOTHING + String.join("; ", gaps())
+                + (isIdle() ? "; send commands with clientsSend, and let the executions deliver them" : ""));
+    }
+
+    private Optional<String> undecidedProperty() {
+        return properties().stream().flatMap(property -> undecided(property).stream()).findFirst();
+    }
+
+    /**
+     * Returns the reason why a property counts as undecided. Executions to which it does not apply, such as those
+     * without a crash for a property about recovery, count neither way.
+     */
+    private Optional<String> undecided(Invariant property) {
+        long decided = count(Topic.CHECKED, property);
+        long undecided = count(Topic.UNDECIDED, property);
+        // An execution that ends before its fair end cannot tell whether the property would have applied.
+        long settled = extent().count(ExecutionEnd.FAIR_END) + extent().count(ExecutionEnd.STUCK);
+        long unsettled = property.within() != null && target.preferences().settleShare() >= 1
+                ? tally.executions() - Math.max(settled, decided)
+                : 0;
+        if (undecided > 0 && undecided >= decided || isHalf(unsettled)) {
+            return Optional.of(property.id() + " is undecided in " + share(Math.max(undecided, unsettled))
+                    + ", because they ended too early; " + AT_LIMIT);
+        }
+        return when(decided == 0, neverChecked(property) + "; change the scenario, run more executions, or skip this"
+                + " invariant");
+    }
+
+    /** Returns a clause about each property and each behavior that the search never exercised. */
+    public List<String> gaps() {
+        List<String> clauses = new ArrayList<>();
+        if (selected.isEmpty()) {
+            clauses.add("all invariants are skipped");
+        } else if (Stream.concat(target.invariants().stream(), target.optionalInvariants().stream())
+                .allMatch(Invariant::builtIn)) {
+            clauses.add("the scenario has no properties (add one with always, never or eventually)");
+        }
+        if (isIdle()) {
+            clauses.add("no actor received a message after its start");
+        }
+        if (tally.commands() == 0 && !target.needsNoCommands()) {
+            clauses.add("clients issued no commands");
+        } else if (tally.commands() > 0 && tally.answers() == 0) {
+            clauses.add("answers, because none of " + Quantity.of(tally.commands(), "command") + " was answered");
+        }
+        selected.stream().filter(invariant -> wasNeverTried(invariant) && !invariant.needs().isEmpty())
+                .map(this::neverChecked).sorted().forEach(clauses::add);
+        return clauses;
+    }
+
+    private String neverChecked(Invariant invariant) {
+        if (invariant.isSituation()) {
+            return "the situation " + invariant.id() + " never occurred";
+        }
+        return extent().remarks().keySet().stream()
+                .filter(remark -> remark.topic() == Topic.SOUGHT && remark.subject().equals(invariant.id()))
+                .map(remark -> remark.text() + " (if there must be none, test the list with isEmpty())").findFirst()
+                .orElse(invariant.id() + " was never checked, because it needs " + invariant.needs());
+    }
+
+    /** Returns the scenario's own invariants, without the situations of {@code sometimes}. */
+    private List<Invariant> properties() {
+        return selected.stream().filter(invariant -> !invariant.builtIn() && !invariant.isSituation()).toList();
+    }
+
+    private boolean isIdle() {
+        return !target.needsNoCommands() && tally.deliveries() <= tally.executions() * target.nodes().size();
+    }
+
+    private boolean wasNeverTried(Invariant invariant) {
+        return count(Topic.CHECKED, invariant) + count(Topic.UNDECIDED, invariant) == 0;
+    }
+
+    private long count(Topic topic, Invariant invariant) {
+        return extent().count(new Remark(topic, invariant.id()));
+    }
+
+    private boolean isHalf(long executions) {
+        return 2 * executions >= tally.executions();
+    }
+
+    private String inSome(long executions, String clause) {
+        return executions == tally.executions() ? NOTHING + clause : "in " + share(executions) + ", " + clause;
+    }
+
+    private String share(long executions) {
+        return Quantity.of(executions) + " of " + Quantity.of(tally.executions(), "execution");
+    }
+
+    private Extent extent() {
+        return tally.extent();
+    }
+
+    private static Optional<String> when(boolean condition, String sentence) {
+        return condition ? Optional.of(sentence) : Optional.empty();
+    }
+}

@@ -1,0 +1,76 @@
+package dev.heddle.runner.verdict;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.runner.process.ExitCode;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * The decision whether a run has passed. A pass has to be earned: it is not enough that nothing has failed. Every way
+ * to run Heddle gets its exit code, or the result of its build, from here.
+ *
+ * @param exit an {@link ExitCode}
+ * @param reason one sentence that says what a pass lacks, and what to do; empty for a pass, and for a failure that is
+ *     reported by itself
+ */
+public record Verdict(int exit, String reason) {
+    public static final Verdict PASS = new Verdict(ExitCode.OK, "");
+    public static final Verdict INTERRUPTED = new Verdict(ExitCode.INTERRUPTED, "the run was interrupted");
+
+    /**
+     * The numbers of existing tests with each result.
+     *
+     * @param unsupported the tests that Heddle cannot run, unless the user has accepted that
+     * @param passed the tests that have passed, or have failed only as listed
+     */
+    public record TestCounts(long failed, long unsupported, long passed) {}
+
+    /** Judges a search without a failure. */
+    public static Verdict ofSearch(SearchEvidence search) {
+        return unless(search.missing());
+    }
+
+    /**
+     * Judges the replay of a schedule that has shown no violation, by the remarks of its execution. One node that has
+     * come up is enough, because the schedule may keep the others down, or end before they start.
+     */
+    public static Verdict ofReplay(Collection<Remark> remarks) {
+        boolean anyUp = !Remark.Topic.CAME_UP.textsIn(remarks).isEmpty();
+        Optional<String> notUp =
+                remarks.stream().filter(remark -> !anyUp && remark.topic() == Remark.Topic.NOT_UP).sorted()
+                        .map(remark -> remark.subject() + " did not come up: " + remark.text()).findFirst();
+        return unless(notUp.or(() -> Remark.Topic.UNDECIDED.textsIn(remarks).stream().findFirst()
+                .map(id -> id + " is undecided, because a limit was reached; " + SearchEvidence.AT_LIMIT)));
+    }
+
+    /**
+     * Judges a run of existing tests.
+     *
+     * @param shard true for one of several parts of a run, which may be empty; their merge is judged again
+     * @param setting the words with which the user accepts unsupported tests, such as an option
+     */
+    public static Verdict ofTests(TestCounts tests, boolean shard, String setting) {
+        if (tests.failed > 0) {
+            return new Verdict(ExitCode.VIOLATION, "");
+        } else if (tests.unsupported > 0) {
+            return new Verdict(ExitCode.REJECTED, Quantity.of(tests.unsupported, "test is", "tests are")
+                    + " unsupported, and so not checked; " + howToAccept(setting));
+        }
+        return tests.passed > 0 || shard ? PASS : new Verdict(ExitCode.USAGE, "no test was checked: there are none,"
+                + " or all were skipped or unsupported; select or enable a test that Heddle can run");
+    }
+
+    /** Returns the advice for an unsupported test. */
+    public static String howToAccept(String setting) {
+        return "to let the run pass without unsupported tests, add " + setting;
+    }
+
+    private static Verdict unless(Optional<String> missing) {
+        return missing.map(reason -> new Verdict(ExitCode.USAGE, reason)).orElse(PASS);
+    }
+
+    public boolean passed() {
+        return exit == ExitCode.OK;
+    }
+}

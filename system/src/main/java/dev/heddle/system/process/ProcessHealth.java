@@ -1,0 +1,146 @@
+package dev.heddle.system.process;
+
+import dev.heddle.api.internal.Definition;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.world.World;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The evidence of whether one process has come up. An answer that is not an error proves that it has. Without one, the
+ * process counts as up unless it shows a sign of a failed start.
+ */
+final class ProcessHealth {
+    /** The virtual time in which a node joins a cluster with default settings, with a wide margin. */
+    private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final int MAX_QUOTED = 200;
+
+    private final ProcessHost host;
+    private final Definition scenario;
+    private final World world;
+    private final int firstClientEvent;
+    private long launchedNanos;
+    private boolean tookCommand;
+    /** The time at which the process ended without a crash or a signal, or null. */
+    private Long endedNanos;
+
+    /** The first error, or null. */
+    private Trouble trouble;
+
+    /** @param listening true if the process had an open port at that time */
+    private record Trouble(String words, boolean afterFault, boolean listening) {}
+
+    ProcessHealth(ProcessHost host, Definition scenario, World world) {
+        this.host = host;
+        this.scenario = scenario;
+        this.world = world;
+        firstClientEvent = world.clients().size();
+    }
+
+    void launched() {
+        launchedNanos = world.nowNanos();
+    }
+
+    void tookCommand() {
+        tookCommand = true;
+    }
+
+    void logged(String error) {
+        if (trouble == null) {
+            String line = StableText.of(error).strip().lines().findFirst().orElse("");
+            failed("logged \"" + (line.length() > MAX_QUOTED ? line.substring(0, MAX_QUOTED) + "…" : line) + "\"");
+        }
+    }
+
+    /** @param words a clause without a subject, such as "threw IOException" */
+    void failed(String words) {
+        if (trouble == null && !host.wasAskedToEnd()) {
+            trouble = new Trouble(words, !world.faultFree(), listens());
+        }
+    }
+
+    void exited(int status) {
+        if (status != 0) {
+            failed("called System.exit(" + status + ")");
+        }
+        ended();
+    }
+
+    void ended() {
+        if (endedNanos == null && !host.wasAskedToEnd()) {
+            endedNanos = world.nowNanos();
+        }
+    }
+
+    /** Returns the virtual time from the call of the main method until now, or until the process ended. */
+    long ageNanos() {
+        return (endedByItself() ? endedNanos : world.nowNanos()) - launchedNanos;
+    }
+
+    /** Returns true if more time cannot change the evidence. */
+    boolean isComplete() {
+        return endedByItself() || hasServed() || host.process().node().up() && world.time().next() == null;
+    }
+
+    private boolean endedByItself() {
+        return endedNanos != null;
+    }
+
+    private boolean hasServed() {
+        List<ClientEvent> events = world.clients();
+        return events.subList(firstClientEvent, events.size()).stream().anyMatch(
+                event -> event instanceof ClientEvent.Answered answer && answer.node() == index() && !answer.error());
+    }
+
+    /** Returns the sign of a failed start with its remedy, as a clause that begins with "it". */
+    Optional<String> problem() {
+        if (hasServed() || scenario.ready != null && world.readiness().reached() && !endedByItself()) {
+            return Optional.empty();
+        }
+        Optional<String> peer = host.process().missingPeer();
+        boolean waitsForPeer = host.isStarting() && !listens() && !host.plugin.wasMember();
+        if (peer.isPresent() && (trouble != null || endedByItself() || waitsForPeer)) {
+            return Optional.of("it " + peer.get() + (trouble == null ? "" : ", and " + trouble.words)
+                    + "; add that peer to the scenario, as a process or a service"
+                    + (endedByItself() ? "" : ", or say with readyWhen when the application is up"));
+        }
+        return endedByItself() ? problemOfEnded() : problemOfRunning();
+    }
+
+    private Optional<String> problemOfEnded() {
+        if (trouble != null) {
+            boolean wasUp = trouble.afterFault && (trouble.listening || host.plugin.wasMember());
+            return wasUp ? Optional.empty() : Optional.of("it " + trouble.words + " and ended; fix that error");
+        }
+        return getsCommands() && !tookCommand
+                ? Optional.of("it ended before it took a command; keep it running, or send it no commands")
+                : Optional.empty();
+    }
+
+    private Optional<String> problemOfRunning() {
+        if (host.plugin.wasMember()) {
+            return Optional.empty();
+        } else if (ageNanos() > JOIN_NANOS && !host.plugin.hasJoined()) {
+            return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
+                    + "; check its seed nodes and the name of its actor system");
+        }
+        boolean observed = listens() || tookCommand || !scenario.invariants.stream().allMatch(Invariant::builtIn);
+        return trouble == null || trouble.afterFault || observed ? Optional.empty() : Optional.of("it " + trouble.words
+                + " without a fault, and nothing shows that it works; fix that error, or add a client or a property");
+    }
+
+    private boolean getsCommands() {
+        return scenario.commands() != null && scenario.commands().addresses(host.process().node().name());
+    }
+
+    private boolean listens() {
+        return !host.serverPorts().isEmpty();
+    }
+
+    private int index() {
+        return host.process().node().index();
+    }
+}

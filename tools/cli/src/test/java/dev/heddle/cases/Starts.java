@@ -1,0 +1,154 @@
+package dev.heddle.cases;
+
+import akka.actor.AbstractActor;
+import akka.actor.ActorSystem;
+import akka.actor.Props;
+import com.typesafe.config.ConfigFactory;
+import dev.heddle.api.ApplicationMain;
+import dev.heddle.api.Fault;
+import dev.heddle.api.Scenario;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.slf4j.LoggerFactory;
+
+/** Applications that fail to start in the usual ways, and others that only look like them. */
+final class Starts {
+    private static final class Root extends AbstractActor {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().matchEquals("start", start -> {
+                getContext().getSystem().log().error("the key is missing");
+                getContext().getSystem().terminate();
+            }).build();
+        }
+    }
+
+    private static Scenario of(ApplicationMain main) {
+        return Scenario.processes(Scenario.process("app", arguments -> main.run())).runsFor(Duration.ofSeconds(40));
+    }
+
+    private static boolean reachesDatabase() {
+        try (Socket socket = new Socket("db", 5432)) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static void serve(String status) throws IOException {
+        try (ServerSocket server = new ServerSocket(8080)) {
+            while (true) {
+                try (Socket client = server.accept()) {
+                    client.getOutputStream().write(
+                            ("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+                    client.getInputStream().readNBytes(4);
+                }
+            }
+        }
+    }
+
+    Scenario terminatesItsSystem() {
+        return of(() -> ActorSystem.create("app").actorOf(Props.create(Root.class, Root::new)).tell("start", null))
+                .tolerates(Fault.CRASH);
+    }
+
+    Scenario givesUpSilently() {
+        return of(Starts::reachesDatabase);
+    }
+
+    Scenario retriesForEver() {
+        return of(() -> {
+            while (!reachesDatabase()) {
+                Thread.sleep(1_000);
+            }
+        }).tolerates(Fault.PAUSE);
+    }
+
+    Scenario exitsOnAnotherThread() {
+        return of(() -> new Thread(() -> Runtime.getRuntime().exit(3)).start());
+    }
+
+    Scenario printsItsError() {
+        return of(() -> new IOException("no space").printStackTrace());
+    }
+
+    Scenario lingers() {
+        return of(() -> {
+            LoggerFactory.getLogger("app").error("cannot bind");
+            Thread.sleep(Long.MAX_VALUE);
+        });
+    }
+
+    Scenario oneOfTwoFails() {
+        return Scenario.processes(Scenario.process("web", arguments -> serve("200 OK")),
+                Scenario.process("worker", arguments -> reachesDatabase()));
+    }
+
+    Scenario neverJoins() {
+        return of(() -> ActorSystem.create("app", ConfigFactory.parseString("""
+                akka.actor.provider = cluster
+                akka.cluster.min-nr-of-members = 2
+                """)));
+    }
+
+    Scenario servesOnlyErrors() {
+        return of(() -> serve("503 Unavailable")).clientsSend(rng -> "GET /");
+    }
+
+    Scenario servesDespiteAMissingPeer() {
+        return of(() -> {
+            LoggerFactory.getLogger("app").error("metrics are on: {}", reachesDatabase());
+            serve("200 OK");
+        }).clientsSend(rng -> "GET /");
+    }
+
+    Scenario isReadyDespiteAnError() {
+        return lingers().readyWhen(states -> true);
+    }
+
+    Scenario batchJob() {
+        return of(() -> Files.writeString(Path.of("report"), "done")).tolerates(Fault.CRASH);
+    }
+
+    Scenario startsTheSecondTime() {
+        return of(() -> {
+            if (Files.exists(Path.of("migrated"))) {
+                serve("200 OK");
+            }
+            Files.createFile(Path.of("migrated"));
+            LoggerFactory.getLogger("app").error("the schema was missing");
+        });
+    }
+
+    Scenario alwaysThrows() {
+        return of(() -> {
+            throw new IllegalStateException("no key");
+        });
+    }
+
+    /** The main method notices a fault within its first second. */
+    Scenario throwsAfterAFault() {
+        return of(() -> {
+            for (long last = System.currentTimeMillis();; last = System.currentTimeMillis()) {
+                Thread.sleep(10);
+                if (System.currentTimeMillis() < last) {
+                    throw new IllegalStateException("the clock went back");
+                }
+            }
+        }).runsFor(Duration.ofMillis(900)).tolerates(Fault.SKEW).weight("skew", 5);
+    }
+
+    Scenario exitsInSomeExecutions() {
+        return of(() -> {
+            if (Math.random() < 0.1) {
+                Runtime.getRuntime().exit(1);
+            }
+            Thread.sleep(Long.MAX_VALUE);
+        });
+    }
+}

@@ -1,0 +1,126 @@
+package dev.heddle.cases;
+
+import static dev.heddle.api.akka.Actors.node;
+
+import akka.actor.AbstractActor;
+import dev.heddle.api.Fault;
+import dev.heddle.api.NodeSpec;
+import dev.heddle.api.Property;
+import dev.heddle.api.ReadBack;
+import dev.heddle.api.Scenario;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Properties that read answers, commands with their own receivers, and properties that are not decided. */
+final class Tills {
+    /** A class that has no text from which it could be built again. */
+    record Receipt(int total, ZoneId zone) {}
+
+    record Refusal(String reason) {}
+
+    record Put(int key) {}
+
+    record Tape(List<Integer> totals, ZoneId zone) {}
+
+    private static final class Till extends AbstractActor {
+        private final List<Integer> totals = new ArrayList<>();
+        private final List<Integer> keys = new ArrayList<>();
+        private boolean busy;
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchEquals("pay", pay -> answer(() -> new Receipt(-1, ZoneOffset.UTC)))
+                    .matchEquals("list", list -> answer(() -> totals))
+                    .matchEquals("tape", tape -> answer(() -> new Tape(totals, ZoneOffset.UTC)))
+                    .match(Put.class, put -> answer(() -> keys.add(put.key())))
+                    .matchEquals("loop", loop -> {
+                        busy = true;
+                        getSelf().forward(loop, getContext());
+                    })
+                    .matchAny(other -> {})
+                    .build();
+        }
+
+        private void answer(Supplier<Object> answer) {
+            totals.add(totals.size());
+            getSender().tell(answer.get(), getSelf());
+        }
+    }
+
+    private final NodeSpec<Till> till = node("till", n -> new Till());
+    private final NodeSpec<Till> high = node("high", n -> new Till());
+
+    private Scenario sending(String command) {
+        return Scenario.of(till).clientsSend(till, rng -> command).always("sane", s -> s.isUp(till) || !s.isUp(till));
+    }
+
+    Scenario anyClass() {
+        return sending("pay").never("negative", s -> s.answers(Receipt.class).stream().anyMatch(r -> r.total() < 0));
+    }
+
+    Scenario readBack() {
+        return sending("pay").check(Property.acknowledgedCommandsSurvive(Duration.ofSeconds(1),
+                (command, answer, client) -> answer instanceof Receipt
+                        ? new ReadBack("pay", again -> again instanceof Receipt receipt && receipt.total() > 0)
+                        : null));
+    }
+
+    Scenario changedLater() {
+        return sending("list").always("first-has-one",
+                s -> s.answers(List.class).stream().limit(1).allMatch(first -> first.size() == 1));
+    }
+
+    Scenario changedWithoutCopy() {
+        return sending("tape").always("first-has-one",
+                s -> s.answers(Tape.class).stream().limit(1).allMatch(first -> first.totals().size() == 1));
+    }
+
+    Scenario wrongClass() {
+        return sending("pay").always("polite",
+                s -> s.answers(Refusal.class).stream().allMatch(r -> r.reason() != null));
+    }
+
+    Scenario absence() {
+        return sending("pay").always("no-refusal", s -> s.answers(Refusal.class).isEmpty());
+    }
+
+    Scenario absenceWithoutAnswers() {
+        return sending("ignored").always("no-refusal", s -> s.answers(Refusal.class).isEmpty());
+    }
+
+    Scenario livelock() {
+        return Scenario.of(till).clientsSend(till, rng -> rng.between(0, 1) == 0 ? "loop" : "pay").maxCommands(3)
+                .eventually("rests", Duration.ofSeconds(1), s -> !s.of(till).busy);
+    }
+
+    Scenario needsACrash() {
+        return sending("pay").check(Property.stateSurvivesRestart());
+    }
+
+    Scenario rareSituation() {
+        return sending("pay").sometimes("busy", s -> s.of(till).busy);
+    }
+
+    private Scenario shards() {
+        return Scenario.of(till, high)
+                .clientsSend(till, rng -> new Put(rng.between(1, 9)))
+                .clientsSend(high, rng -> new Put(rng.between(100, 109)));
+    }
+
+    Scenario ownKeys() {
+        return shards().tolerates(Fault.CRASH).check(Property.staysAvailable(Duration.ofSeconds(1)))
+                .always("own-keys", s -> s.of(till).keys.stream().allMatch(key -> key < 100)
+                        && s.of(high).keys.stream().allMatch(key -> key >= 100));
+    }
+
+    /** A minimizer that moved the command to the first node would still see the violation. */
+    Scenario highKey() {
+        return shards().never("high-key", s -> s.all(Till.class).stream()
+                .anyMatch(one -> one.keys.stream().anyMatch(key -> key >= 100)));
+    }
+}

@@ -1,0 +1,116 @@
+package dev.heddle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A search passes only if the application came up and its properties were decided. */
+class EarnedPassTest {
+    @TempDir
+    private Path out;
+
+    private void expect(String scenario, String options, int exit, String words) {
+        CliRun run = CliRun.fuzzCase(scenario, out, "--no-minimize " + options);
+
+        assertEquals(exit, run.exit(), run::toString);
+        assertTrue((run.out() + run.err()).contains(words), run::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            terminatesItsSystem       | 2 | it logged "the key is missing" and ended
+            givesUpSilently           | 2 | app did not come up in 5 of 5 executions: it looked up the host db
+            retriesForEver            | 2 | it looked up the host db
+            exitsOnAnotherThread      | 2 | System.exit(3)
+            printsItsError            | 2 | no space
+            lingers                   | 2 | it logged "cannot bind" without a fault
+            oneOfTwoFails             | 2 | worker did not come up
+            servesOnlyErrors          | 2 | the application served no client
+            alwaysThrows              | 2 | the start of app threw
+            servesDespiteAMissingPeer | 0 | no violation
+            isReadyDespiteAnError     | 0 | no violation
+            batchJob                  | 0 | no violation
+            startsTheSecondTime       | 0 | no violation
+            """)
+    void theApplicationMustComeUp(String scenario, int exit, String words) {
+        expect("Starts#" + scenario, "--executions 5", exit, words);
+    }
+
+    @Test
+    void aClusterMustForm() {
+        expect("Starts#neverJoins", "--executions 1 --classpath " + SilentMistakesTest.CLUSTER, ExitCode.USAGE,
+                "it did not join its cluster");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"throwsAfterAFault, the clock went back", "exitsInSomeExecutions, called System.exit(1)"})
+    void aMainMethodThatFailsOnlyInSomeExecutionsIsAViolation(String scenario, String words) {
+        expect("Starts#" + scenario, "--executions 100", ExitCode.VIOLATION, words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            anyClass              | 10 | negative violated
+            readBack              | 10 | acknowledged-commands-survive violated
+            changedLater          |  0 | no violation
+            changedWithoutCopy    |  2 | which the application has changed since and cannot be copied
+            wrongClass            |  2 | polite never saw an answer of the class Tills.Refusal
+            absence               |  0 | no violation
+            absenceWithoutAnswers |  2 | no-refusal never saw an answer
+            livelock              |  2 | rests is undecided in
+            needsACrash           |  2 | state-survives-restart was never checked
+            rareSituation         |  0 | the situation busy never occurred
+            ownKeys               |  0 | no violation
+            """)
+    void propertiesSeeTheRealAnswersAndMustBeDecided(String scenario, int exit, String words) {
+        expect("Tills#" + scenario, "--executions 20", exit, words);
+    }
+
+    @Test
+    void aShardIsJudgedToo() {
+        expect("Starts#givesUpSilently", "--executions 4 --share 1/2", ExitCode.USAGE, "did not come up");
+        expect("Starts#givesUpSilently", "--executions 1 --share 2/2", ExitCode.OK, "0 executions");
+    }
+
+    @Test
+    void propertiesOfActorsThatGetNoMessageAreNoPass() {
+        expect("Tills#rareSituation", "--executions 5 --commands 0", ExitCode.USAGE, "no actor received a message");
+    }
+
+    @Test
+    void aReplayMustComeUpToo() throws IOException {
+        Path schedule = Files.writeString(out.resolve("idle.schedule"), """
+                heddle-schedule 2
+                target: dev.heddle.cases.Starts#givesUpSilently
+                nodes: 1
+                network: fifo
+                seed: 1
+                timing: simulated
+
+                at 20s end
+                """);
+        CliRun run = CliRun.withTestClasses("replay", schedule.toString());
+
+        assertEquals(ExitCode.USAGE, run.exit(), run::toString);
+        assertTrue(run.out().contains("app did not come up"), run::toString);
+    }
+
+    @Test
+    void minimizingKeepsTheReceiverOfACommand() throws IOException {
+        CliRun run = CliRun.fuzzCase("Tills#highKey", out, "--executions 20 --json");
+        Path minimized = Path.of((String) ((Map<?, ?>) run.json().get("minimized")).get("schedule"));
+
+        assertEquals(List.of("high"), Files.readAllLines(minimized).stream().filter(line -> line.contains(" command "))
+                .map(line -> line.replaceAll(".* -> (\\w+) .*", "$1")).toList());
+    }
+}
