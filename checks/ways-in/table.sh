@@ -55,6 +55,7 @@ way_gradle() {
 
 way_sbt() {
     add_sbt_plugin
+    echo 'addSbtPlugin("com.github.sbt.junit" % "sbt-jupiter-interface" % "0.15.1")' > project/plugins.sbt
     with_release < "$here/table/build.sbt" > build.sbt
     tests='sbt heddleTest' scenario='sbt test'
 }
@@ -115,10 +116,10 @@ row() {
     cell 0 pass expect "$tests" '1 passed|1 tests successful'
     cell 1 failure expect "$tests" 'flaky: FlakyTest#races fails in'
     for situation in "${nothing[@]}"; do
-        cell 2 "$situation" expect "$tests" 'no tests? (ran|was checked|were found)|nothing was checked'
+        cell 2 "$situation" expect "$tests" 'no tests? (ran|was checked|were found)|checked nothing'
     done
     cell 3 unsupported expect "$tests" 'UnsupportedTest#startsAProgram' 'accept-unsupported|acceptUnsupported'
-    cell 4 never-came-up expect "$scenario" 'came up|come up'
+    cell 4 never-came-up expect "$scenario" 'n1 did not come up in'
     cell 5 pass interrupt "${endless:-export HEDDLE_TIME=10m; $tests}" 'interrupted|its run has not ended'
 }
 

@@ -35,8 +35,9 @@ public final class PlainClassLoader extends URLClassLoader {
             byte[] bytes = Resources.bytes(HEDDLE, TargetClassLoader.resourceOf(name));
             return defineClass(name, bytes, 0, bytes.length);
         }
-        // The class path may lack sbt's test interface.
-        boolean shared = Origin.isHeddle(name) || name.startsWith("sbt.testing.");
+        // The class path may lack sbt's test interface, and the command line lacks Heddle's engine for JUnit.
+        boolean shared = (Origin.isHeddle(name) || name.startsWith("sbt.testing."))
+                && HEDDLE.getResource(TargetClassLoader.resourceOf(name)) != null;
         return shared ? HEDDLE.loadClass(name) : super.findClass(name);
     }
 }

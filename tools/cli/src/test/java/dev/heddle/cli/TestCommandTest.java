@@ -95,6 +95,13 @@ class TestCommandTest {
     }
 
     @Test
+    void findsTheTestsOfAProjectThatDependsOnHeddle() {
+        CliRun run = test("OwnFutures#sound", "--executions", "1", "--classpath", "../junit/target/classes");
+
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+    }
+
+    @Test
     void aSelectionThatRunsNothingIsRefused() {
         Map.of("OwnFuturs", "did you mean", "OwnFutures#rasy", "there is no test 'rasy'", "Nothing*", "no tests were")
                 .forEach((name, message) -> {
