@@ -7,12 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The folder that keeps woven classes and unpacked jars between runs. It may be deleted at any time. */
+/**
+ * The folder that keeps woven classes and unpacked jars between runs. It may be deleted at any time. Heddle runs the
+ * code in it, so the methods that return a file throw a {@link LoadingException} if another user could have written it.
+ */
 final class CacheFolder {
 
     /** The environment variable that names a folder to use instead of the platform's, or is {@code off}. */
@@ -21,6 +29,7 @@ final class CacheFolder {
     private static final String ARCHIVE = ".classes";
     private static final String JAR = ".bundled.jar";
     private static final long MAX_BYTES = 256L << 20;
+    private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rwx------");
 
     private CacheFolder() {}
 
@@ -71,16 +80,42 @@ final class CacheFolder {
         }
         try {
             Path file = folder.resolve(name);
+            if (!Files.isDirectory(folder)) {
+                Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(PRIVATE));
+            }
+            requireTrusted(folder, folder);
             if (Files.exists(file)) {
+                // In a private folder, the mode of a file does not matter.
+                if (!PRIVATE.containsAll(Files.getPosixFilePermissions(folder))) {
+                    requireTrusted(file, folder);
+                }
                 Files.setLastModifiedTime(file, FileTime.fromMillis(System.currentTimeMillis()));
             } else {
-                Files.createDirectories(folder);
                 removeOldest(folder);
             }
             return file;
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException | UnsupportedOperationException e) {
             return null;
         }
+    }
+
+    private static void requireTrusted(Path path, Path folder) throws IOException {
+        PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class);
+        Set<PosixFilePermission> mode = attributes.permissions();
+        if (mode.contains(PosixFilePermission.GROUP_WRITE) || mode.contains(PosixFilePermission.OTHERS_WRITE)
+                || !isThisUserOrRoot(attributes.owner())) {
+            throw new LoadingException("other users can write to the cache " + path + " (owner "
+                    + attributes.owner().getName() + ", mode " + PosixFilePermissions.toString(mode)
+                    + "), and Heddle would run their code; delete " + folder + ", or set " + VARIABLE
+                    + " to a new folder or to 'off'");
+        }
+    }
+
+    /** Compares owners of files, because a user in a container may have no name. */
+    private static boolean isThisUserOrRoot(UserPrincipal owner) throws IOException {
+        Path process = Path.of("/proc/self");
+        return owner.getName().equals("root") || owner.equals(
+                Files.getOwner(Files.exists(process) ? process : Path.of(System.getProperty("user.home"))));
     }
 
     private static void removeOldest(Path folder) throws IOException {

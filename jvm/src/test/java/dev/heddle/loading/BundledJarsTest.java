@@ -2,11 +2,14 @@ package dev.heddle.loading;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BundledJarsTest {
 
@@ -56,6 +61,26 @@ class BundledJarsTest {
 
         BundledJars.deleteTemporaryFiles();
         assertFalse(Files.exists(jars.get(0).getParent()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rwxrwxrwx, rw-r--r--", "rwxrwx---, rw-r--r--", "rwxr-xr-x, rw-rw-rw-"})
+    void refusesAJarThatOthersCouldHaveChanged(String folderMode, String fileMode) throws IOException {
+        Path outer = outerJar(Map.of("one/a.jar", "good"));
+        Path jar = Files.writeString(BundledJars.unpack(outer, cache(), "one").get(0), "evil");
+        Files.setPosixFilePermissions(cache(), PosixFilePermissions.fromString(folderMode));
+        Files.setPosixFilePermissions(jar, PosixFilePermissions.fromString(fileMode));
+
+        LoadingException refused =
+                assertThrows(LoadingException.class, () -> BundledJars.unpack(outer, cache(), "one"));
+        assertTrue(refused.getMessage().startsWith("other users can write to the cache"), refused.getMessage());
+    }
+
+    @Test
+    void createsAPrivateCache() throws IOException {
+        BundledJars.unpack(outerJar(Map.of("one/a.jar", "good")), cache(), "one");
+
+        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(cache())));
     }
 
     private Path cache() {
