@@ -84,19 +84,17 @@ public record TestReport(String name, List<Case> cases) {
 
     /** Returns a section for a summary in Markdown. */
     public String markdown() {
-        StringBuilder text = new StringBuilder("## Heddle: " + name + "\n\n| | test | |\n|---|---|---|\n");
+        StringBuilder text =
+                new StringBuilder("## Heddle: " + Markdown.inline(name) + "\n\n| | test | |\n|---|---|---|\n");
         for (Case c : cases) {
-            text.append("| ").append(c.status().name().toLowerCase(Locale.ROOT)).append(" | ").append(cell(c.name()))
-                    .append(" | ").append(cell(c.message())).append(" |\n");
+            text.append("| ").append(c.status().name().toLowerCase(Locale.ROOT)).append(" | ")
+                    .append(Markdown.inline(c.name()))
+                    .append(" | ").append(Markdown.inline(c.message())).append(" |\n");
         }
         cases.stream().filter(c -> !c.text().isBlank()).forEach(c -> text.append("\n<details><summary>")
-                .append(escaped(c.name())).append("</summary>\n\n```\n").append(c.text().strip())
-                .append("\n```\n\n</details>\n"));
+                .append(escaped(c.name())).append("</summary>\n\n").append(Markdown.block(c.text().strip()))
+                .append("\n</details>\n"));
         return text.toString();
-    }
-
-    private static String cell(String text) {
-        return text.replace("|", "\\|").replace("<", "&lt;").replace("\n", " ");
     }
 
     /** Escapes text for XML. Illegal characters become question marks. */

@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.report.junit.Markdown;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.report.page.SuitePage;
@@ -81,10 +82,10 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
                 .sorted(Comparator.comparing(TestVerdict::outcome)).toList();
         for (TestVerdict verdict : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
             String details = verdict.news().stream().skip(1).filter(line -> !line.startsWith("  look at it: "))
-                    .map(line -> "  " + line + "\n").collect(Collectors.joining());
-            text.append("\n**").append(verdict.outcome().id()).append("**: `").append(verdict.name().replace('`', '\''))
-                    .append("` ").append(verdict.message().replace("<", "&lt;")).append("\n")
-                    .append(details.isEmpty() ? "" : "\n" + details);
+                    .map(line -> line.substring(2)).collect(Collectors.joining("\n"));
+            text.append("\n**").append(verdict.outcome().id()).append("**: ").append(Markdown.code(verdict.name()))
+                    .append(" ").append(Markdown.inline(verdict.message())).append("\n")
+                    .append(details.isEmpty() ? "" : "\n" + Markdown.block(details));
         }
         if (told.size() > MAX_EXPLAINED) {
             text.append("\n").append(SUMMARY).append(" has ").append(told.size() - MAX_EXPLAINED).append(" more.\n");

@@ -52,4 +52,12 @@ class TestReportTest {
         assertEquals(new Case("a", 0, Status.ERROR, "the search checked nothing", ""), ResultJson.parse("""
                 {"outcome":"error","exit":2,"message":"the search checked nothing"}""").testCase("a"));
     }
+
+    @Test
+    void aMessageCannotAddMarkup() {
+        String text = "a\n```\r# heading\n![x](y)";
+        String markdown = new TestReport("S", List.of(new Case("c", 0, Status.FAILED, text, text))).markdown();
+        assertTrue(markdown.contains("| a \\`\\`\\` # heading ![x]\\(y) |\n"), markdown);
+        assertTrue(markdown.contains("\n\n    a\n    ```\n    # heading\n    ![x](y)\n\n</details>"), markdown);
+    }
 }
