@@ -3,7 +3,7 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.secret.SecretStore;
+import dev.heddle.harness.secret.SecretOptions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +76,8 @@ public interface TargetFactory {
      */
     default Target create(Header header) {
         SortedMap<String, String> options = new TreeMap<>(header.targetOptions());
-        options.replaceAll((key, value) -> SecretStore.OPTIONS.restore(key + "=" + value).substring(key.length() + 1));
+        options.replaceAll((key, value) -> SecretOptions.GIVEN.restore(header.target(), key + "=" + value)
+                .substring(key.length() + 1));
         return create(header.nodes(), header.network(), header.bugs(), options);
     }
 

@@ -8,47 +8,49 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Replaces values whose keys look like secrets by masks such as {@code MASKED_3fa9c1}.
+ * Replaces values whose keys look like secrets by the mask {@code MASKED}.
  *
  * <p>A text is masked when it enters a record that is only shown or saved, such as an event, a violation or a line of
  * the log. That is before it is shortened or escaped, which may separate a value from its key. The application and the
- * properties get the real values. A mask ends in a short hash of its value, so that a replay can tell messages apart.
- * Masking a text again does not change it.
+ * properties get the real values. A mask says nothing about its value, so messages that differ only in a secret are
+ * told apart by their occurrence. A mask that a replay must restore has a number; see {@link SecretStore}. Masking a
+ * text again does not change it.
  */
 public final class Secrets {
     /** The beginning of each mask. */
     public static final String MASKED = "MASKED";
 
-    private static final int HASH_DIGITS = 6;
+    static final Pattern NUMBERED = Pattern.compile(MASKED + "_([0-9]{1,9})");
 
-    static final Pattern MASK = Pattern.compile(MASKED + "_[0-9a-f]{" + HASH_DIGITS + "}");
+    private static final String HASHED = MASKED + "#";
+    private static final Pattern WITH_HASH = Pattern.compile(HASHED + "[0-9a-f]*");
 
     private Secrets() {}
 
     /** Returns a text with its secrets masked, or null for null. */
     public static String mask(String text) {
-        String masked = text;
+        String masked = text != null && text.contains(HASHED) ? WITH_HASH.matcher(text).replaceAll(MASKED) : text;
         // A secret with quotes or brackets can hide another one, which appears once the first is masked.
         for (String before = null; masked != null && !masked.equals(before);) {
             before = masked;
-            masked = replace(before, Secrets::maskOf);
+            masked = replace(before, secret -> MASKED);
         }
         return masked;
     }
 
     /** Masks a whole value if its key says that it is a secret, and otherwise the secrets within the value. */
     public static String mask(String key, String value) {
-        return isSecret(key, value) ? maskOf(value) : mask(value);
+        return isSecret(key, value) ? MASKED : mask(value);
     }
 
     /** Masks an argument such as {@code --option=password=a,b}, whose value extends to its end. */
     public static String maskArgument(String argument) {
-        return replaceInArgument(argument, Secrets::maskOf);
+        return replaceInArgument(argument, secret -> numbered(1));
     }
 
     /** Masks a line of source code. Only string literals are changed. */
     public static String maskSource(String line) {
-        return replace(line, Secrets::maskOf,
+        return replace(line, secret -> MASKED,
                 start -> line.substring(0, start).replace("\\\"", "").chars().filter(c -> c == '"').count() % 2 == 1);
     }
 
@@ -100,11 +102,24 @@ public final class Secrets {
         return value.startsWith(MASKED) || cut > 0 && MASKED.startsWith(value.substring(0, cut));
     }
 
-    static String maskOf(String value) {
+    static String numbered(int number) {
+        return MASKED + "_" + number;
+    }
+
+    /** Returns a masked text as it would be masked outside of a command or an option. */
+    public static String withoutNumbers(String text) {
+        return NUMBERED.matcher(text).replaceAll(MASKED);
+    }
+
+    /**
+     * Marks a secret whose key is not part of the text, such as a field of a case class. Texts with different secrets
+     * stay different, so that invariants can compare them, until {@link #mask} removes the hash.
+     */
+    public static String mark(String value) {
         long hash = 0;
         for (int i = 0; i < value.length(); i++) {
             hash = Mix64.mix(hash, value.charAt(i));
         }
-        return MASKED + "_" + HexFormat.of().toHexDigits(hash, HASH_DIGITS);
+        return HASHED + HexFormat.of().toHexDigits(hash);
     }
 }

@@ -2,20 +2,24 @@ package dev.heddle.harness.secret;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.random.Rng;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class SecretsTest {
     /** Checks that exactly the parts between « and » are masked in each line. */
     private static void assertMasks(UnaryOperator<String> mask, String lines) {
+        assertMasks(mask, "MASKED", lines);
+    }
+
+    private static void assertMasks(UnaryOperator<String> mask, String replacement, String lines) {
         lines.lines().forEach(line -> {
-            String expected = Pattern.compile("«(.*?)»").matcher(line).replaceAll(m -> Secrets.maskOf(m.group(1)));
+            String expected = line.replaceAll("«.*?»", replacement);
             assertEquals(expected, mask.apply(line.replaceAll("[«»]", "")), line);
             assertEquals(expected, mask.apply(expected));
         });
@@ -68,13 +72,21 @@ class SecretsTest {
 
     @Test
     void masksArgumentsToTheirEnd() {
-        assertMasks(Secrets::maskArgument, "password=«a),b=c»\n--target-option=pwd=«a),b=c»\nurl=a://b:«c»@d\n--json");
+        assertMasks(Secrets::maskArgument, "MASKED_1",
+                "password=«a),b=c»\n--target-option=pwd=«a),b=c»\nurl=a://b:«c»@d\n--json");
     }
 
     @Test
-    void aMaskMatchesOnlyItsValue() {
-        assertTrue(Secrets.matches(Secrets.mask("pwd=Aa"), "pwd=Aa"));
-        assertFalse(Secrets.matches(Secrets.mask("pwd=Aa"), "pwd=BB"));
+    void aMaskSaysNothingAboutItsValue() {
+        assertEquals(Secrets.mask("pwd=Aa"), Secrets.mask("pwd=hunter2"));
+        assertTrue(Secrets.matches(Secrets.mask("user=ann, pwd=Aa"), "user=ann, pwd=Aa"));
+        assertFalse(Secrets.matches(Secrets.mask("user=ann, pwd=Aa"), "user=bob, pwd=Aa"));
+    }
+
+    @Test
+    void markedSecretsDifferUntilTheyAreMasked() {
+        assertNotEquals(Secrets.mark("Aa"), Secrets.mark("BB"));
+        assertEquals("Account(MASKED,3)", Secrets.mask("Account(" + Secrets.mark("Aa") + ",3)"));
     }
 
     /** A schedule is masked again when it is read, and must still match. */
@@ -96,11 +108,36 @@ class SecretsTest {
 
     @Test
     void aStoreMasksOnlyWhatItCanRestore() {
-        SecretStore store = SecretStore.ofRepeated(List.of("pwd=$a", "pwd=$a", "pwd=drawn"));
-        assertMasks(store::maskKnown, "pwd=«$a» pwd=drawn");
-        assertEquals("pwd=$a", store.restore(Secrets.mask("pwd=$a")));
-        assertEquals("a secret is masked in 'pwd=MASKED_000000'; set the environment variable HEDDLE_MASKED_000000 to"
-                + " its value",
-                assertThrows(IllegalArgumentException.class, () -> store.restore("pwd=MASKED_000000")).getMessage());
+        SecretStore store = SecretStore.ofRepeated(List.of("pwd=$a", "pwd=drawn", "pwd=b", "pwd=$a", "pwd=b"));
+        assertEquals("pwd=MASKED_1 pwd=drawn pwd=MASKED_2", store.maskKnown("pwd=$a pwd=drawn pwd=b"));
+        assertEquals("pwd=b pwd=$a", store.restore("pwd=MASKED_2 pwd=MASKED_1"));
+        assertThrows(IllegalArgumentException.class, () -> store.restore("pwd=MASKED_3"));
+    }
+
+    @Test
+    void aCommandCannotMoveASecretToAFieldThatIsShown() {
+        SecretStore store = SecretStore.ofRepeated(List.of("pwd=abc", "pwd=abc"));
+        assertThrows(IllegalArgumentException.class, () -> store.restore("Say[text=MASKED_1]"));
+    }
+
+    @Test
+    void aSuppliedSecretReachesOnlyItsOwnOption() {
+        SecretOptions options = new SecretOptions("password=abc url=a://ann:def@db");
+        assertEquals("url=a://ann:def@db", options.restore("target", "url=a://ann:MASKED_1@db"));
+        assertEquals("password=abc", options.restore("target", "password=MASKED_1"));
+        for (String moved : List.of("greeting=MASKED_1", "url=a://ann:MASKED_1@stranger")) {
+            assertTrue(assertThrows(IllegalArgumentException.class, () -> options.restore("target", moved))
+                    .getMessage().endsWith("HEDDLE_MASKED_OPTIONS"));
+        }
+    }
+
+    @Test
+    void differentSecretsOfOneOptionAreKeptApart() {
+        SecretOptions options = new SecretOptions("");
+        assertEquals("pwd=MASKED_1", options.maskAndKeep("one", "pwd=a"));
+        assertEquals("pwd=MASKED_2", options.maskAndKeep("one", "pwd=b"));
+        assertEquals("pwd=MASKED_1", options.maskAndKeep("other", "pwd=c"));
+        assertEquals("pwd=b", options.restore("one", "pwd=MASKED_2"));
+        assertEquals("pwd=c", options.restore("other", "pwd=MASKED_1"));
     }
 }

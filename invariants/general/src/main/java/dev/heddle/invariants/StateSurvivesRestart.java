@@ -57,7 +57,7 @@ final class StateSurvivesRestart implements Invariant {
                 return null;
             }
             Map<String, String> fields = new TreeMap<>();
-            view.fields((name, value) -> fields.put(name, Secrets.mask(name, cluster.text(value))));
+            view.fields((name, value) -> fields.put(name, cluster.text(value)));
             Stored now = new Stored(revision, fields);
             Stored before = last.put(node, now);
             boolean comparable = crashed.remove(node) && before != null && before.revision() == revision;
@@ -79,7 +79,8 @@ final class StateSurvivesRestart implements Invariant {
     private record Stored(long revision, Map<String, String> fields) {
         @Override
         public String toString() {
-            return Text.line(String.join(", ", fields.entrySet().stream().map(Map.Entry::toString).toList()));
+            return Text.line(String.join(", ", fields.entrySet().stream()
+                    .map(field -> field.getKey() + "=" + Secrets.mask(field.getKey(), field.getValue())).toList()));
         }
     }
 }

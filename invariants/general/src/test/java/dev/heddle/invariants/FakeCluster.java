@@ -22,6 +22,7 @@ final class FakeCluster implements Cluster {
     /** The cut links, in the form {@code n1 -> n2}. */
     final Set<String> cut = new TreeSet<>();
     long nowNanos;
+    long revision = -1;
 
     FakeCluster(int nodes) {
         views = new NodeView[nodes];
@@ -40,6 +41,11 @@ final class FakeCluster implements Cluster {
     @Override
     public NodeView view(int node) {
         return views[node];
+    }
+
+    @Override
+    public long revision(int node) {
+        return revision;
     }
 
     @Override

@@ -278,7 +278,8 @@ final class AnnotatedExecution implements StepListener {
     /** Returns the step of the first command without an answer that a violation names, or -1. */
     int unanswered(Violation violation) {
         return unanswered.values().stream().filter(step -> event(step) instanceof Command command
-                && violation.detail().contains(command.client() + " sent " + Secrets.mask(command.text()) + " to "))
+                && violation.detail().contains(
+                        command.client() + " sent " + Secrets.withoutNumbers(Secrets.mask(command.text())) + " to "))
                 .findFirst().orElse(-1);
     }
 

@@ -15,7 +15,7 @@ import dev.heddle.harness.schedule.Checks;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.secret.SecretStore;
+import dev.heddle.harness.secret.SecretOptions;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.runner.Choices;
@@ -152,7 +152,7 @@ public final class CheckSettings implements Check {
     @Override
     public CheckSettings options(String... values) {
         for (String option : values) {
-            String[] parts = SecretStore.OPTIONS.maskAndKeep(option).split("=", 2);
+            String[] parts = option.split("=", 2);
             options.put(parts[0], parts.length == 1 ? "" : parts[1]);
         }
         return this;
@@ -284,11 +284,14 @@ public final class CheckSettings implements Check {
 
     /** Finds and configures the target of the search. */
     ResolvedTarget open(TargetSource source, ScenarioName scenario) {
+        TreeMap<String, String> masked = new TreeMap<>(options);
+        masked.replaceAll((key, value) -> SecretOptions.GIVEN.maskAndKeep(scenario.id(), key + "=" + value)
+                .substring(key.length() + 1));
         Header header = Header.of(scenario.id(), nodes, seed)
                 .withNetwork(NetworkKind.valueOf(
                         Nearest.checked("network", network, List.of("fifo", "udp")).toUpperCase(Locale.ROOT)))
                 .withBugs(bugs)
-                .withTargetOptions(options)
+                .withTargetOptions(masked)
                 .withChecks(new Checks(invariants, skipped, 1));
         ResolvedTarget resolved = open(source, header).withOptionsOfBugs();
         return resolved.withTiming(

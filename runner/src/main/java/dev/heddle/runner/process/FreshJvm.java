@@ -1,6 +1,6 @@
 package dev.heddle.runner.process;
 
-import dev.heddle.harness.secret.SecretStore;
+import dev.heddle.harness.secret.SecretOptions;
 import dev.heddle.jvm.agent.AgentJar;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,7 +74,7 @@ public class FreshJvm {
             }
             List<String> command = command(flags, arguments);
             ProcessBuilder builder = new ProcessBuilder(command);
-            builder.environment().putAll(SecretStore.OPTIONS.environment());
+            builder.environment().putAll(SecretOptions.GIVEN.environment());
             builder.environment().put(ParentProcess.VARIABLE, Long.toString(ProcessHandle.current().pid()));
             Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
             running.add(process);

@@ -123,6 +123,7 @@ final class FuzzCommand extends Subcommand {
             RunFiles files = RunFiles.below(out, header, listener::note);
             output().heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
+            configuration.notCovered().forEach(gap -> output().remark("not covered: " + gap));
             FuzzRun.Plan plan =
                     new FuzzRun.Plan(options, coverage, minimizes() ? limits : null, processes, accepted());
             double secondsBefore = Launch.secondsSinceStart();

@@ -2,6 +2,7 @@ package dev.heddle.cli;
 
 import static dev.heddle.cli.CliRun.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.process.ExitCode;
@@ -130,5 +131,35 @@ class ClusterTargetTest {
         assertTrue(ofRaft.err().contains("--config is for the target 'cluster'"), ofRaft.err());
         CliRun asynchronous = distribution("fuzz", "cluster", "--timing", "asynchronous");
         assertTrue(asynchronous.err().contains("which need simulated time"), asynchronous.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            akka.cluster.downing-provider-class=${PATH} | a schedule may read no variable
+            akka.cluster.downing-provider-class=${?PATH} | a schedule may read no variable
+            include file("FILE") | a schedule may read no file
+            akka.cluster{include url("file:FILE")} | a schedule may read no file
+            include "FILE" | a schedule may read no file
+            include classpath("reference.conf") | a schedule may read no file
+            akka.log-config-on-start=on | cannot set akka.log-config-on-start
+            akka.coordination.lease.kubernetes.namespace-path="FILE" | cannot set akka.coordination
+            """)
+    void aStrangersScheduleReadsNoVariableAndNoFile(String config, String refusal) throws IOException {
+        Path file = Files.writeString(folder.resolve("private.conf"), "akka.cluster.downing-provider-class=CANARY");
+        Path schedule = Files.writeString(folder.resolve("stranger.schedule"), """
+                heddle-schedule 2
+                target: cluster
+                nodes: 2
+                network: fifo
+                seed: 1
+                target-options: config=%s
+                timing: simulated
+
+                at 1s end
+                """.formatted(config.replace("FILE", file.toString()).replace(" ", "\\u0020")));
+        CliRun run = distribution("replay", schedule.toString());
+        assertFalse(run.toString().contains(System.getenv("PATH")) || run.toString().contains("CANARY"), run.err());
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.err().contains(refusal), run.err());
     }
 }

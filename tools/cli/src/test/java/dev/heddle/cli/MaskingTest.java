@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No output and no file has a secret of {@code Logins}, and the masked schedules replay. */
+/** No output and no file has a secret of {@code Logins} or its hash, and the masked schedules replay. */
 @Tag("long")
 class MaskingTest {
     @TempDir
@@ -34,10 +34,10 @@ class MaskingTest {
         assertMasked(CliRun.withTestClasses("replay", schedule, "--trace", out.resolve("trace").toString()));
 
         Path other = Files.writeString(out.resolve("other.schedule"),
-                Files.readString(Path.of(schedule)).replaceAll("\"MASKED_\\w+", "\"MASKED_000000"));
+                Files.readString(Path.of(schedule)).replaceAll("\"MASKED_\\w+", "\"MASKED_9"));
         CliRun refused = CliRun.withTestClasses("replay", other.toString());
         assertEquals(ExitCode.USAGE, refused.exit(), refused.toString());
-        assertTrue(refused.toString().contains("variable HEDDLE_MASKED_000000"), refused.toString());
+        assertTrue(refused.toString().contains("have no secret MASKED_9"), refused.toString());
     }
 
     @Test
@@ -48,7 +48,7 @@ class MaskingTest {
 
     private void assertMasked(CliRun run) throws IOException {
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.out().contains("MASKED_"), run.out());
+        assertTrue(run.out().contains("MASKED"), run.out());
         assertEquals(List.of(), leaks(run.toString()));
         try (Stream<Path> files = Files.walk(out)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -58,6 +58,7 @@ class MaskingTest {
     }
 
     private static List<String> leaks(String text) {
-        return Pattern.compile("CANARY.{0,60}").matcher(text).results().map(MatchResult::group).toList();
+        return Pattern.compile("(CANARY|MASKED#|MASKED_\\w{2}).{0,60}").matcher(text).results().map(MatchResult::group)
+                .toList();
     }
 }

@@ -8,13 +8,25 @@ import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.SingletonActor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderClasspath;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.internal.DefinedProperty;
+import dev.heddle.harness.library.ClusterPaths;
 import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.system.cluster.Reunited;
+import java.io.File;
+import java.net.URL;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -31,14 +43,66 @@ final class EmptyCluster {
 
     static Scenario scenario(Setup setup) {
         String config = setup.option("config", "HOCON", "settings for the cluster, see --config; none", "");
-        checkResolver(ConfigFactory.parseString(config));
+        Config settings = parse(config);
+        checkResolver(settings);
         return Actors
                 .cluster(setup.nodes(2),
                         system -> ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "job")))
-                .config(config)
+                .config(settings.root().render(ConfigRenderOptions.concise()))
                 .checkOnRequest(Actors.majoritySurvives(), (DefinedProperty) Reunited::invariant)
                 .settles(REUNITES)
                 .tolerates(CRASH, PARTITION);
+    }
+
+    /** Parses the settings of a schedule, which must read no variable and no file. */
+    private static Config parse(String text) {
+        Config config = ConfigFactory.parseString(text, ConfigParseOptions.defaults().setIncluder(new NoIncludes()));
+        if (!config.isResolved()) {
+            throw new IllegalArgumentException("the option 'config' has a substitution, but a schedule may read no"
+                    + " variable; write the value instead");
+        }
+        config.entrySet().stream().map(Map.Entry::getKey).sorted()
+                .filter(path -> !path.startsWith(AKKA + ".")
+                        || !ClusterPaths.accepts(path.substring(AKKA.length() + 1)))
+                .findFirst().ifPresent(path -> {
+                    throw new IllegalArgumentException("the option 'config' cannot set " + path + "; keep only the"
+                            + " settings of " + String.join(", ", ClusterPaths.SECTIONS) + " that name no file");
+                });
+        return config;
+    }
+
+    /** Refuses each kind of include. */
+    private static final class NoIncludes
+            implements
+                ConfigIncluder,
+                ConfigIncluderFile,
+                ConfigIncluderURL,
+                ConfigIncluderClasspath {
+        @Override
+        public ConfigIncluder withFallback(ConfigIncluder fallback) {
+            return this;
+        }
+
+        @Override
+        public ConfigObject include(ConfigIncludeContext context, String name) {
+            throw new IllegalArgumentException("the option 'config' includes '" + name + "', but a schedule may read"
+                    + " no file; write the settings instead");
+        }
+
+        @Override
+        public ConfigObject includeFile(ConfigIncludeContext context, File file) {
+            return include(context, file.toString());
+        }
+
+        @Override
+        public ConfigObject includeURL(ConfigIncludeContext context, URL url) {
+            return include(context, url.toString());
+        }
+
+        @Override
+        public ConfigObject includeResources(ConfigIncludeContext context, String name) {
+            return include(context, name);
+        }
     }
 
     /** Refuses unknown settings of the split-brain resolver, because Akka ignores them silently. */

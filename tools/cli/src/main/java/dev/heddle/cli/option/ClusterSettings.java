@@ -3,57 +3,96 @@ package dev.heddle.cli.option;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import dev.heddle.harness.library.ClusterPaths;
 import dev.heddle.harness.secret.Secrets;
 import dev.heddle.runner.UsageException;
 import java.io.File;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The settings of a cluster in the application's configuration, as text for the header of a schedule. */
-final class ClusterSettings {
-    /** The settings to keep. Others may name classes and hosts that the test cluster lacks. */
-    private static final List<String> KEPT =
-            List.of("cluster", "coordination", "remote.watch-failure-detector", "discovery");
+/**
+ * The settings of a cluster in the application's configuration.
+ *
+ * @param text the settings for the header of a schedule
+ * @param notCovered the parts of the configuration that the text leaves out, in words
+ */
+record ClusterSettings(String text, List<String> notCovered) {
+    private static final Pattern OF_LIBRARY = Pattern.compile("(?:akka|pekko)\\.(.*)");
 
-    /** The placeholder for unresolved variables. Settings that contain it are dropped. */
+    /** The placeholder for a variable that is not set. */
     private static final String UNSET = "heddle-unset";
-
-    private ClusterSettings() {}
+    private static final Pattern UNSET_VARIABLE = Pattern.compile(UNSET + "<(.*?)>");
 
     /**
      * Reads an {@code application.conf} of Akka or Pekko.
      *
      * @param ofPekko true if Pekko is under test, false for Akka
      */
-    static String read(File file, boolean ofPekko) {
+    static ClusterSettings read(File file, boolean ofPekko) {
         if (!file.isFile()) {
             throw new UsageException(
                     "--config: cannot read " + file + (file.exists() ? ": not a file" : ": no such file"));
         }
+        RecordingIncluder includer = new RecordingIncluder();
         Config config;
+        Config withPlaceholders;
         try {
-            config = ConfigFactory.parseFile(file)
-                    .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true))
-                    .resolve(ConfigResolveOptions.defaults().appendResolver(new Unset()));
+            Config parsed = ConfigFactory.parseFile(file, ConfigParseOptions.defaults().setIncluder(includer));
+            ConfigResolveOptions placeholders = ConfigResolveOptions.defaults().appendResolver(new Unset());
+            // The first pass removes the optional substitutions that are not set.
+            config = parsed.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true)).resolve(placeholders);
+            withPlaceholders = parsed.resolve(placeholders);
         } catch (ConfigException e) {
             throw new UsageException("--config " + file + ": " + e.getMessage(), e);
         }
-        String settings = Stream.of("akka", "pekko")
-                .filter(config::hasPath)
-                .flatMap(library -> KEPT.stream().map(part -> library + "." + part).filter(config::hasPath)
-                        .flatMap(path -> config.withOnlyPath(path).entrySet().stream()))
+        unset(config).findFirst().ifPresent(setting -> {
+            throw new UsageException("--config " + file + ": " + setting + "; set that environment variable to its"
+                    + " value in production");
+        });
+        List<String> notCovered = new ArrayList<>(unset(withPlaceholders).toList());
+        includer.missing().forEach(name -> notCovered.add("the include of '" + name + "', which is missing or empty"));
+        String ignored = config.entrySet().stream().map(Map.Entry::getKey)
+                .filter(path -> OF_LIBRARY.matcher(path).matches() && !isAccepted(path))
+                .sorted().collect(Collectors.joining(", "));
+        if (!ignored.isEmpty()) {
+            notCovered.add("the settings " + ignored);
+        }
+        String text = text(config, file);
+        return new ClusterSettings(ofPekko ? inPekko(text) : inAkka(text), notCovered);
+    }
+
+    private static boolean isAccepted(String path) {
+        Matcher setting = OF_LIBRARY.matcher(path);
+        return setting.matches() && ClusterPaths.accepts(setting.group(1));
+    }
+
+    /** Returns the accepted settings as {@code PATH=VALUE}, sorted. */
+    private static Stream<String> accepted(Config config) {
+        return config.entrySet().stream().filter(setting -> isAccepted(setting.getKey()))
                 .map(setting -> setting.getKey() + "=" + setting.getValue().render(ConfigRenderOptions.concise()))
-                .filter(setting -> !setting.contains(UNSET))
-                // The test cluster reaches no real server, so neither a search nor a replay needs the secrets.
-                .map(setting -> Secrets.replace(setting, secret -> Secrets.MASKED))
-                .sorted()
-                .collect(Collectors.joining(","));
+                .sorted();
+    }
+
+    /** Describes the accepted settings that have a placeholder. */
+    private static Stream<String> unset(Config config) {
+        return accepted(config).flatMap(setting -> UNSET_VARIABLE.matcher(setting).results().map(
+                variable -> setting.split("=", 2)[0] + " uses " + variable.group(1) + ", which is not set"));
+    }
+
+    private static String text(Config config, File file) {
+        // The test cluster reaches no real server, so neither a search nor a replay needs the secrets.
+        String settings = accepted(config).map(Secrets::mask).collect(Collectors.joining(","));
         if (settings.isEmpty()) {
             throw new UsageException("--config " + file + " has no settings of a cluster (akka.cluster or"
                     + " pekko.cluster); give the application.conf that your nodes start with");
@@ -62,7 +101,7 @@ final class ClusterSettings {
             throw new UsageException("--config " + file + ": the split-brain resolver is off, so its settings have"
                     + " no effect; set cluster.downing-provider-class, as the documentation of the resolver says");
         }
-        return ofPekko ? inPekko(settings) : inAkka(settings);
+        return settings;
     }
 
     private static String inAkka(String settings) {
@@ -77,7 +116,7 @@ final class ClusterSettings {
     private static final class Unset implements ConfigResolver {
         @Override
         public ConfigValue lookup(String path) {
-            return ConfigValueFactory.fromAnyRef(UNSET);
+            return ConfigValueFactory.fromAnyRef(UNSET + "<" + path + ">");
         }
 
         @Override

@@ -5,7 +5,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.secret.SecretStore;
+import dev.heddle.harness.secret.SecretOptions;
 import dev.heddle.runner.Choices;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
@@ -86,6 +86,13 @@ public final class TargetOptions {
             description = "With the target 'cluster': test the cluster settings of this application.conf.")
     private File config;
 
+    private List<String> notCovered = List.of();
+
+    /** Returns the parts of {@code --config} that the {@link #header} leaves out, in words. */
+    public List<String> notCovered() {
+        return notCovered;
+    }
+
     public ClassPathOption classPath() {
         return classPath;
     }
@@ -156,10 +163,12 @@ public final class TargetOptions {
             throw new UsageException("--config is for the target 'cluster'; a scenario finds its application.conf on"
                     + " the class path");
         } else if (config != null) {
-            map.put("config", ClusterSettings.read(config, classPath.hasPekko()));
+            ClusterSettings settings = ClusterSettings.read(config, classPath.hasPekko());
+            map.put("config", settings.text());
+            notCovered = settings.notCovered();
         }
         for (String given : options) {
-            String option = SecretStore.OPTIONS.maskAndKeep(given);
+            String option = SecretOptions.GIVEN.maskAndKeep(target, given);
             int equals = option.indexOf('=');
             String key = equals < 0 ? option : option.substring(0, equals);
             if (key.isEmpty() || given.chars().anyMatch(Character::isWhitespace)) {

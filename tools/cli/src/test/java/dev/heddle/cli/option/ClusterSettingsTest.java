@@ -1,10 +1,14 @@
 package dev.heddle.cli.option;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,7 +18,6 @@ class ClusterSettingsTest {
               cluster {
                 seed-nodes = ["pekko://shop@10.0.0.1:7355"]
                 downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
-                roles = [${POD_ROLE}]
                 min-nr-of-members = ${?NOT_SET}
               }
               remote.artery.canonical.hostname = ${POD_IP}
@@ -26,9 +29,11 @@ class ClusterSettingsTest {
     private Path folder;
 
     private String read(boolean ofPekko) throws IOException {
-        Path file = folder.resolve("application.conf");
-        Files.writeString(file, APPLICATION);
-        return ClusterSettings.read(file.toFile(), ofPekko);
+        return read(APPLICATION, ofPekko).text();
+    }
+
+    private ClusterSettings read(String text, boolean ofPekko) throws IOException {
+        return ClusterSettings.read(Files.writeString(folder.resolve("application.conf"), text).toFile(), ofPekko);
     }
 
     @Test
@@ -47,6 +52,30 @@ class ClusterSettingsTest {
     void replacesSecrets() throws IOException {
         Path file = Files.writeString(folder.resolve("secret.conf"), "akka.discovery { password = abc, port = 1 }");
         assertEquals("akka.discovery.password=\"MASKED\",akka.discovery.port=1",
-                ClusterSettings.read(file.toFile(), false));
+                ClusterSettings.read(file.toFile(), false).text());
+    }
+
+    @Test
+    void refusesASettingThatNeedsAnUnsetVariable() {
+        String text = APPLICATION + "pekko.cluster.split-brain-resolver.stable-after = ${UNSET_SECONDS}s";
+        String message = assertThrows(UsageException.class, () -> read(text, true)).getMessage();
+        assertTrue(message.contains("stable-after uses UNSET_SECONDS, which is not set; set that"), message);
+    }
+
+    @Test
+    void listsWhatItLeavesOut() throws IOException {
+        Files.writeString(folder.resolve("roles.conf"), "pekko.cluster.roles = [shop]");
+        ClusterSettings settings = read(APPLICATION + """
+                include "roles"
+                include classpath("elsewhere.conf")
+                pekko.coordination.lease.kubernetes.api-token-path = "/token"
+                shop.name = no setting of the library
+                """, true);
+        assertTrue(settings.text().contains("pekko.cluster.roles=[\"shop\"]"), settings.text());
+        assertEquals(List.of("pekko.cluster.min-nr-of-members uses NOT_SET, which is not set",
+                "the include of 'elsewhere.conf', which is missing or empty",
+                "the settings pekko.coordination.lease.kubernetes.api-token-path,"
+                        + " pekko.http.server.preview.enable-http2, pekko.remote.artery.canonical.hostname"),
+                settings.notCovered());
     }
 }
