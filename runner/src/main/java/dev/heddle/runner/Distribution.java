@@ -6,6 +6,7 @@ import dev.heddle.harness.fuzz.LocalQueue;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.minimizer.Experiment;
 import java.util.List;
+import java.util.Optional;
 
 /** Divides the executions of a campaign among processes. */
 public interface Distribution {
@@ -35,6 +36,14 @@ public interface Distribution {
     /** Returns the counts of all processes, given the final local counts. */
     default Tally total(Tally own) {
         return own;
+    }
+
+    /**
+     * Returns a sentence about executions that the campaign needed but no process has reported, with the fix. Such a
+     * campaign must not pass. Call it after {@link #total}, for a campaign without a find.
+     */
+    default Optional<String> lostExecutions() {
+        return Optional.empty();
     }
 
     /** Returns true if {@link #total} covers only a part of the campaign, because the parts are merged later. */

@@ -86,6 +86,10 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 + Math.max(0, total.nanos() - own.tally().nanos());
         Unchecked unchecked =
                 plan.distribution().isPart() ? Unchecked.UNKNOWN : Unchecked.of(target, total, plan.accepted());
+        if (finds.isEmpty() && !context.control().stopRequested()) {
+            unchecked = plan.distribution().lostExecutions().map(lost -> new Unchecked(List.of(lost), true))
+                    .orElse(unchecked);
+        }
         return new FuzzResult(options, new CampaignResult(own.ending(), own.finds(), total), nanosToFind,
                 unchecked, finds, pages(finds), plan.accepted(), reached);
     }

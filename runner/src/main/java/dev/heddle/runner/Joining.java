@@ -5,13 +5,17 @@ import java.util.function.Consumer;
 
 /** Connects processes that share a campaign. {@code heddle-join.jar} implements it. */
 public interface Joining {
+    /** The environment variable with the secret that all processes of a campaign share. */
+    String SECRET = "HEDDLE_JOIN_SECRET";
+
     /**
      * Connects to the processes on some hosts, or begins a campaign if there are none.
      *
      * @param hosts names or addresses, each with an optional port; or the one word {@code kubernetes}
      * @param address the local address to bind, with an optional port; {@code *} is a wildcard, as in {@code 10.0.0.*}
      * @param notes receives a remark when a process joins or leaves
-     * @throws UsageException if a host does not exist, the address cannot be used, or the others have other settings
+     * @throws UsageException if the secret is missing, a host does not exist, the address cannot be used, or the
+     *     others have other settings
      */
     SharedCampaign join(List<String> hosts, String address, CampaignSettings settings, Consumer<String> notes);
 

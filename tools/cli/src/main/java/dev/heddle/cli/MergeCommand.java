@@ -1,6 +1,7 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.distribution.PartFile;
+import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.suite.SuiteReports;
@@ -14,17 +15,29 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
  * {@code heddle merge}: combines the results of {@code fuzz --share}. Runs {@code fuzz} on the failing executions only,
  * which gives the result of a single-machine run. For {@code test}, it sums up the verdicts of parts and modules.
+ *
+ * <p>The results are not trusted: the class path and all other files come from the command line only.
  */
 @Command(name = "merge", description = "Combine the results of 'fuzz --share' or 'test' into one report.")
 final class MergeCommand extends Subcommand {
     @Parameters(paramLabel = "FOLDER", arity = "1..*", description = "Folders with the results of all parts.")
     private List<Path> folders;
+
+    @Mixin
+    private ClassPathOption classPath;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "The file that 'fuzz' was given with --config.")
+    private Path config;
+
+    @Option(names = "--accept", paramLabel = "FILE", description = "The file that 'fuzz' was given with --accept.")
+    private Path accept;
 
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the result's files (default: runs).")
     private String out = "runs";
@@ -48,8 +61,11 @@ final class MergeCommand extends Subcommand {
         }
         List<String> arguments = new ArrayList<>(List.of("fuzz"));
         arguments.addAll(PartFile.read(files.get(0)).arguments());
-        arguments.addAll(List.of("--out", out));
-        files.forEach(file -> arguments.addAll(List.of("--merged", file.toString())));
+        arguments.addAll(classPath.arguments());
+        Stream.ofNullable(config).forEach(file -> arguments.add("--config=" + file));
+        Stream.ofNullable(accept).forEach(file -> arguments.add("--accept=" + file));
+        arguments.add("--out=" + out);
+        files.forEach(file -> arguments.add("--merged=" + file));
         return CommandTree.execute(environment(), output(), arguments.toArray(String[]::new));
     }
 
@@ -70,7 +86,12 @@ final class MergeCommand extends Subcommand {
 
     private static List<Path> files(Path folder, Predicate<Path> isResult) {
         try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(isResult).sorted().toList();
+            List<Path> files = all.filter(file -> !file.equals(folder)).sorted().toList();
+            // With --out among the results, a link would redirect what is written.
+            files.stream().filter(Files::isSymbolicLink).findFirst().ifPresent(link -> {
+                throw new UsageException(link + " is a symbolic link, which no result of Heddle contains; remove it");
+            });
+            return files.stream().filter(isResult).toList();
         } catch (IOException e) {
             throw new UsageException("cannot read " + folder + ": " + FileErrors.words(e), e);
         }

@@ -1,6 +1,7 @@
 package dev.heddle.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.process.ExitCode;
@@ -10,8 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code heddle fuzz --share}, and {@code heddle merge}. */
 class MergeCommandTest {
@@ -23,8 +27,9 @@ class MergeCommandTest {
                 .toArray(String[]::new));
     }
 
-    private CliRun merge() {
-        return run("merged", "merge", folder.resolve("shares").toString(), "--json");
+    private CliRun merge(String... options) {
+        return run("merged", Stream.concat(Stream.of("merge", folder.resolve("shares").toString(), "--json"),
+                Stream.of(options)).toArray(String[]::new));
     }
 
     private String file(String out, String name) throws IOException {
@@ -55,7 +60,7 @@ class MergeCommandTest {
     @Test
     void missingShareIsAnErrorUnlessTheOthersFoundSomething() {
         run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "2/2");
-        assertRefused("the results of 1/2 are missing, and the others found nothing");
+        assertRefused("the results of 1/2 are missing or incomplete, and the others found nothing");
         run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "1/2");
         assertEquals(10L, merge().json().get("executions"));
     }
@@ -74,7 +79,7 @@ class MergeCommandTest {
             run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", share, "--accept=" + causes);
         }
 
-        assertRefused("--accept is 'causes.txt with the checksum ");
+        assertRefused("--accept is 'causes.txt with the checksum ", "--accept=" + folder.resolve("causes.txt"));
     }
 
     @Test
@@ -98,8 +103,70 @@ class MergeCommandTest {
                 .contains("--join and --share cannot be combined"));
     }
 
-    private void assertRefused(String message) {
-        CliRun merged = merge();
+    /** Runs the only part of a campaign, and returns its file. */
+    private Path onlyPart() {
+        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "1/1");
+        return folder.resolve("shares/toy-none-7/part-1-of-1.txt");
+    }
+
+    @Test
+    @Tag("long")
+    void theClassPathComesOnlyFromTheCommandLine() {
+        Path shares = folder.resolve("shares");
+        CliRun.fuzzCase("Logins", shares, "--executions 1 --commands 0 --share 1/1");
+        String[] merge = {"merge", shares.toString(), "--out", folder.resolve("merged").toString()};
+        String loaded = "seed 1: dev.heddle.cases.Logins";
+        assertTrue(CliRun.withTestClasses(merge).toString().contains(loaded));
+        assertTrue(CliRun.distribution(merge).err().contains("give 'merge' the same --classpath"));
+    }
+
+    @Test
+    @Tag("long")
+    void aPartCannotBringItsOwnClasses() throws IOException {
+        Path shares = folder.resolve("shares");
+        CliRun.fuzzCase("Logins", shares, "--executions 1 --commands 0 --share 1/1");
+        Path part = shares.resolve("dev.heddle.cases.Logins-none-1/part-1-of-1.txt");
+        Files.writeString(part, Files.readString(part).replaceAll("argument\t--classpath.*\n", "")
+                .replaceFirst("argument\t--", "argument\t--classpath=target/test-classes\n$0"));
+
+        CliRun run = CliRun.distribution("merge", shares.toString(), "--out", folder.resolve("merged").toString());
+        assertFalse(run.toString().contains("seed 1: dev.heddle.cases.Logins"), "the class was loaded: " + run);
+        assertTrue(run.err().contains("part-1-of-1.txt is damaged"), run.err());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"toy\nargument\t--as-test=corpus", "toy\nargument\t--accept=pom.xml", "@pom.xml",
+        "toy\nargument\t@pom.xml", "--classpath=.", "toy\nargument\t--join=localhost"})
+    void aPartCannotNameAFileOrAHost(String arguments) throws IOException {
+        Path part = onlyPart();
+        Files.writeString(part, Files.readString(part).replace("argument\ttoy", "argument\t" + arguments));
+        assertRefused("part-1-of-1.txt is damaged");
+    }
+
+    @Test
+    void aLinkAmongTheResultsIsNotWrittenThrough() throws IOException {
+        Path victim = Files.writeString(folder.resolve("victim"), "mine");
+        Path shares = Files.createDirectories(folder.resolve("shares"));
+        Files.writeString(shares.resolve("tests-1-of-1.txt"), "1/1\t0\nA\tb\tPASSED\t1\t0\t\t0.0\t\t\t\t\t\tfalse\n");
+        Files.createSymbolicLink(shares.resolve("summary.md"), victim);
+
+        CliRun merged = run("shares", "merge", shares.toString());
+        assertEquals("mine", Files.readString(victim));
+        assertTrue(merged.err().contains("summary.md is a symbolic link"), merged.err());
+    }
+
+    @Test
+    void aPartThatLacksExecutionsDoesNotPass() throws IOException {
+        Path part = onlyPart();
+        String whole = Files.readString(part);
+        Files.writeString(part, whole.replace("\nexecutions\t10", "\nexecutions\t9"));
+        assertRefused("the results of 1/1 are missing or incomplete");
+        Files.writeString(part, whole.substring(0, whole.indexOf("nanos\t")));
+        assertRefused("part-1-of-1.txt is damaged");
+    }
+
+    private void assertRefused(String message, String... options) {
+        CliRun merged = merge(options);
         assertEquals(ExitCode.USAGE, merged.exit(), merged.toString());
         assertTrue(merged.err().contains(message), merged.err());
     }

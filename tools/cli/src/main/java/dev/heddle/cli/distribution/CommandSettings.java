@@ -30,6 +30,16 @@ final class CommandSettings {
             "--join", "--bind", "--share", "--merged", "--out", "--jobs", "--json", "--quiet", "--debug",
             "--verbose", "--no-minimize", "--classpath", "--help", "--version");
 
+    /**
+     * The options that {@code merge} takes from a part file, which may come from a stranger. None of them names a file.
+     * The options that do are given to {@code merge} on its own command line.
+     */
+    static final Set<String> RECORDED = Set.of(
+            "--bug", "--nodes", "--network", "--timing", "--latency", "--begins-at", "--target-option", "--strategy",
+            "--seed", "--faults", "--weights", "--commands", "--max-deliveries", "--virtual-time", "--rounds",
+            "--invariant", "--skip-invariant", "--check-every", "--executions", "--time", "--keep-going", "--coverage",
+            "--explore", "--minimize-time");
+
     private CommandSettings() {}
 
     /** @param classPath the jars and folders of the user's scenario */
@@ -57,13 +67,13 @@ final class CommandSettings {
                 : option.stringValues().stream().map(Secrets::maskArgument).collect(Collectors.joining(","));
     }
 
-    /** Returns the arguments that all processes share, plus the class path. */
+    /** Returns the target, followed by the {@linkplain #RECORDED recorded} options. */
     static List<String> arguments(CommandSpec command) {
         List<String> arguments = new ArrayList<>();
         command.positionalParameters().forEach(target -> arguments.addAll(target.stringValues()));
         for (OptionSpec option : command.options()) {
             String name = option.longestName();
-            if (!OWN.contains(name) || name.startsWith("--classpath")) {
+            if (RECORDED.contains(name)) {
                 option.stringValues().forEach(value -> arguments.add(name + "=" + Secrets.maskArgument(value)));
             }
         }

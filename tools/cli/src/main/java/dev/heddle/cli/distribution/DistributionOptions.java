@@ -6,6 +6,7 @@ import dev.heddle.harness.fuzz.LocalQueue;
 import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.Distribution;
 import dev.heddle.runner.FuzzResult;
+import dev.heddle.runner.Joining;
 import dev.heddle.runner.Joining.SharedCampaign;
 import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.Share;
@@ -26,7 +27,8 @@ public final class DistributionOptions {
             paramLabel = "HOST",
             split = ",",
             description = "Share the campaign with the processes that run the same command on these machines, separated"
-                    + " by commas. 'kubernetes' finds the other pods of a job.")
+                    + " by commas. 'kubernetes' finds the other pods of a job. All need the same secret in the"
+                    + " environment variable " + Joining.SECRET + ".")
     private List<String> hosts = new ArrayList<>();
 
     @Option(

@@ -8,8 +8,8 @@ import dev.heddle.runner.Distribution;
 import dev.heddle.runner.RepeatedFinds;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -17,18 +17,34 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A campaign whose parts have already run. Only their failing executions run again. */
-record MergedParts(Collection<PartFile> parts) implements Distribution {
+final class MergedParts implements Distribution {
+    private final SortedMap<Integer, PartFile> parts;
+    private final int of;
+    private final Consumer<String> notes;
+    private Optional<String> lost = Optional.empty();
+
+    private MergedParts(SortedMap<Integer, PartFile> parts, int of, Consumer<String> notes) {
+        this.parts = parts;
+        this.of = of;
+        this.notes = notes;
+    }
+
     /**
      * Reads the results of all parts.
      *
-     * @param notes receives a remark if a part is missing
-     * @throws UsageException if the parts do not match, or a part is missing and the others found nothing
+     * @param notes receives a remark if a part is missing, but another has a find
+     * @throws UsageException if the parts do not match
      */
     static MergedParts read(List<Path> files, CampaignSettings settings, Consumer<String> notes) {
         SortedMap<Integer, PartFile> parts = new TreeMap<>();
         for (Path file : files) {
             PartFile result = PartFile.read(file);
-            settings.compare((name, value) -> result.settings().values().getOrDefault(name, ""));
+            try {
+                settings.compare((name, value) -> result.settings().values().getOrDefault(name, ""));
+            } catch (UsageException e) {
+                throw new UsageException(
+                        e.getMessage() + ", and give 'merge' the same --classpath, --config and --accept", e);
+            }
             if (parts.put(result.part().number(), result) != null) {
                 throw new UsageException("there are two results of part " + result.part().number() + ", one of them in "
                         + file + "; remove one");
@@ -39,28 +55,38 @@ record MergedParts(Collection<PartFile> parts) implements Distribution {
             throw new UsageException("some results are parts of " + of + ", others are not; give the results of one"
                     + " campaign");
         }
-        String missing = IntStream.rangeClosed(1, of)
-                .filter(number -> !parts.containsKey(number))
-                .mapToObj(number -> number + "/" + of)
-                .collect(Collectors.joining(", "));
-        if (!missing.isEmpty()) {
-            String what = "the results of " + missing + " are missing";
-            if (parts.values().stream().allMatch(result -> result.finds().isEmpty())) {
-                throw new UsageException(
-                        what + ", and the others found nothing; run 'fuzz' with --share for each missing part");
-            }
-            notes.accept(what + "; those parts may contain an earlier find");
-        }
-        return new MergedParts(parts.values());
+        return new MergedParts(parts, of, notes);
     }
 
     @Override
     public ExecutionQueue queue(CampaignOptions options) {
-        return new RepeatedFinds(parts.stream().flatMap(result -> result.finds().stream()).sorted().toList());
+        List<Long> finds = parts.values().stream().flatMap(result -> result.finds().stream()).sorted().toList();
+        String missing = IntStream.rangeClosed(1, of).filter(number -> !isComplete(number, options))
+                .mapToObj(number -> number + "/" + of).collect(Collectors.joining(", "));
+        String what = "the results of " + missing + " are missing or incomplete";
+        if (!missing.isEmpty() && finds.isEmpty()) {
+            lost = Optional.of(what + ", and the others found nothing; run 'fuzz' with --share for each of them");
+        } else if (!missing.isEmpty()) {
+            notes.accept(what + "; those parts may contain an earlier find");
+        }
+        return new RepeatedFinds(finds);
+    }
+
+    /** Returns true if a part has a find or has used up its budget. A time limit may leave it a single execution. */
+    private boolean isComplete(int number, CampaignOptions options) {
+        PartFile part = parts.get(number);
+        long assigned = Math.floorDiv(options.executions() - number, of) + 1;
+        long needed = options.timeNanos() == Long.MAX_VALUE ? assigned : Math.min(1, assigned);
+        return part != null && (!part.finds().isEmpty() || part.tally().executions() >= needed);
+    }
+
+    @Override
+    public Optional<String> lostExecutions() {
+        return lost;
     }
 
     @Override
     public Tally total(Tally own) {
-        return parts.stream().map(PartFile::tally).reduce(Tally.NONE, Tally::plus);
+        return parts.values().stream().map(PartFile::tally).reduce(Tally.NONE, Tally::plus);
     }
 }
