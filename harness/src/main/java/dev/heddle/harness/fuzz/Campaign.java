@@ -127,7 +127,7 @@ public final class Campaign {
         }
     }
 
-    /** Returns the running totals of all workers, without coverage and invariant statistics. */
+    /** Returns the running totals of all workers, without coverage and unchecked invariants. */
     public Tally counts() {
         return workers.stream().map(Worker::counts).reduce(Tally.NONE, Tally::plus).lasting(nanos());
     }

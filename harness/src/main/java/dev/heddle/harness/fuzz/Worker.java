@@ -34,6 +34,7 @@ final class Worker extends Thread {
     private volatile long commands;
     private volatile long answers;
     private volatile Extent extent = Extent.NONE;
+    private volatile SortedMap<String, Long> undecided = new TreeMap<>();
 
     Worker(Campaign campaign, String name) {
         super(name);
@@ -72,6 +73,7 @@ final class Worker extends Thread {
         deliveries = deliveries + coordinator.world().deliveries();
         Find find = outcome instanceof Outcome.Passed ? null : find(outcome);
         extent = extent.plus(Extent.ofLast(coordinator, find == null ? "" : find.cause()));
+        undecided = coordinator.undecided();
         for (ClientEvent event : coordinator.world().clients()) {
             if (event instanceof ClientEvent.Answered) {
                 answers = answers + 1;
@@ -142,14 +144,13 @@ final class Worker extends Thread {
         return watchdog.check();
     }
 
-    /** Returns the running totals, without coverage and invariant statistics. */
+    /** Returns the running totals, without coverage and unchecked invariants. */
     Tally counts() {
-        return new Tally(executions, deliveries, commands, answers, extent, new TreeMap<>(), null, null, 0);
+        return new Tally(executions, deliveries, commands, answers, extent, undecided, null, null, 0);
     }
 
     /** Returns all counts. Call it after the campaign has ended. */
     Tally tally() {
-        SortedMap<String, Long> undecided = coordinator == null ? new TreeMap<>() : coordinator.undecided();
         return new Tally(
                 executions, deliveries, commands, answers, extent, undecided,
                 coordinator == null ? null : coordinator.unjudged(), campaign.isCovering() ? coverage : null, 0);

@@ -103,9 +103,9 @@ record CampaignState(long frontier, long bound, long nanos, List<Block> blocks, 
         return new CampaignState(frontier, Math.min(bound, execution), nanos, needed, finds);
     }
 
-    /** Stops assigning new blocks; assigned blocks still finish. */
-    CampaignState timeIsUp() {
-        return new CampaignState(frontier, Math.min(bound, frontier), nanos, blocks, finds);
+    /** Stops assigning new blocks at a time since the campaign began; assigned blocks still finish. */
+    CampaignState timeIsUp(long nowNanos) {
+        return new CampaignState(frontier, Math.min(bound, frontier), Math.max(nanos, nowNanos), blocks, finds);
     }
 
     /** Returns the state as text, which {@link #parse} reads. */

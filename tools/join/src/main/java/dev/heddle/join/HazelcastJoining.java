@@ -9,7 +9,6 @@ import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
-import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -37,7 +36,11 @@ public final class HazelcastJoining implements Joining {
     public SharedCampaign join(
             List<String> hosts, String address, CampaignSettings settings, Consumer<String> notes) {
         boolean kubernetes = hosts.equals(List.of("kubernetes"));
-        String[] own = (kubernetes ? podAddress().getHostAddress() : address).split(":", 2);
+        Handshake handshake = new Handshake(System.getenv(SECRET), notes);
+        String[] own = address.split(":", 2);
+        if (kubernetes && own[0].startsWith("127.")) {
+            throw new UsageException("--join kubernetes needs --bind with the pod's address, as in --bind $(POD_IP)");
+        }
         checkAddress(own[0]);
         Config config = config();
         ServerSocketEndpointConfig endpoint = new ServerSocketEndpointConfig()
@@ -55,7 +58,7 @@ public final class HazelcastJoining implements Joining {
                     .setMembers(hosts.stream().map(host -> resolved(host, own[0])).toList());
         }
         config.addListenerConfig(new ListenerConfig(new Notes(notes)));
-        HazelcastInstance hazelcast = start(config, own);
+        HazelcastInstance hazelcast = start(handshake, config, own);
         try {
             IMap<String, String> others = hazelcast.getMap("settings");
             settings.compare((name, value) -> Objects.requireNonNullElse(others.putIfAbsent(name, value), value));
@@ -66,9 +69,9 @@ public final class HazelcastJoining implements Joining {
         }
     }
 
-    private static HazelcastInstance start(Config config, String[] address) {
+    private static HazelcastInstance start(Handshake handshake, Config config, String[] address) {
         try {
-            return Hazelcast.newHazelcastInstance(config);
+            return handshake.start(config);
         } catch (HazelcastException e) {
             String ports = address.length == 2
                     ? "port " + address[1] + " is"

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -125,6 +126,11 @@ final class JoinedCampaign implements SharedCampaign {
         return all.isEmpty()
                 ? own
                 : all.stream().map(text -> TallyFormat.read(text.lines().toList())).reduce(Tally.NONE, Tally::plus);
+    }
+
+    @Override
+    public Optional<String> lostExecutions() {
+        return queue.lostExecutions();
     }
 
     private boolean allOver() {

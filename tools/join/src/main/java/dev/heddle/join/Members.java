@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.OperationTimeoutException;
 import com.hazelcast.map.IMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -19,7 +20,10 @@ final class Members {
 
     private final HazelcastInstance hazelcast;
     private final IMap<String, String> campaign;
+    /** The number of executions that each current or former process has finished, by process id. */
+    private final IMap<String, Long> finished;
     private final String id;
+    private long finishedHere;
     /** The last state that this process has seen. */
     private String last;
 
@@ -30,6 +34,7 @@ final class Members {
     Members(HazelcastInstance hazelcast, String campaign, CampaignState begin) {
         this.hazelcast = hazelcast;
         this.campaign = hazelcast.getMap(campaign);
+        finished = hazelcast.getMap(campaign + " finished");
         id = hazelcast.getCluster().getLocalMember().getAttribute(ID);
         last = begin.text();
     }
@@ -48,6 +53,18 @@ final class Members {
         return connected(() -> hazelcast.getCluster().getMembers().stream()
                 .map(member -> member.getAttribute(ID))
                 .collect(Collectors.toSet()), Set.of(id));
+    }
+
+    /** Records executions that this process has finished. Call it before the shared state says so. */
+    synchronized void addFinished(long executions) {
+        finishedHere += executions;
+        connected(() -> finished.put(id, finishedHere), null);
+    }
+
+    /** Returns the number of executions that all processes have finished, including repeated ones. */
+    synchronized long finished() {
+        return finishedHere + connected(() -> finished.entrySet().stream()
+                .filter(process -> !process.getKey().equals(id)).mapToLong(Map.Entry::getValue).sum(), 0L);
     }
 
     /** Returns the operation's result, or the fallback if Hazelcast has shut down or times out. */

@@ -4,6 +4,7 @@ import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.Find;
 import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.join.CampaignState.Block;
 import dev.heddle.join.CampaignState.Request;
 import dev.heddle.runner.RepeatedFinds;
@@ -46,11 +47,16 @@ final class SharedQueue implements ExecutionQueue {
                 Thread.currentThread(), thread -> new Worker(members.id() + "/" + thread.getName()));
         while (!stopped) {
             if (worker.next < Math.min(worker.block.to(), bound)) {
+                worker.unreported++;
                 return worker.next++;
+            }
+            if (worker.unreported > 0) {
+                members.addFinished(worker.unreported);
+                worker.unreported = 0;
             }
             Set<String> running = members.running();
             Request request = worker.request(earlierNanos + WallClock.nanos() - startNanos);
-            CampaignState state = update(campaign -> (isOver(request) ? campaign.timeIsUp() : campaign)
+            CampaignState state = update(campaign -> (isOver(request) ? campaign.timeIsUp(request.nanos()) : campaign)
                     .next(request, other -> running.contains(other.replaceFirst("/.*", ""))));
             Optional<Block> block = state.block(worker.name);
             if (block.isPresent()) {
@@ -103,6 +109,16 @@ final class SharedQueue implements ExecutionQueue {
         stopped = true;
     }
 
+    /** Compares the budget with the processes' own counts, so that a wrong shared state cannot end in a pass. */
+    Optional<String> lostExecutions() {
+        CampaignState state = members.update(campaign -> campaign);
+        long needed = state.nanos() > options.timeNanos() ? state.bound() : options.executions();
+        long finished = members.finished();
+        return finished >= needed ? Optional.empty()
+                : Optional.of("the joined processes have finished only " + Quantity.of(finished, "execution")
+                        + ", which is less than the budget; run the campaign again");
+    }
+
     /** Returns the kinds of finds of this process. */
     Set<String> kinds() {
         return finds.keySet();
@@ -130,6 +146,8 @@ final class SharedQueue implements ExecutionQueue {
         private final String name;
         private volatile Block block;
         private volatile long next;
+        /** The number of executions that this worker has taken since it last reported finished ones. */
+        private long unreported;
         private long startNanos;
         private double wantedNanos;
 

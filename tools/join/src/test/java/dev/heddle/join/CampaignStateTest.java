@@ -53,7 +53,7 @@ class CampaignStateTest {
 
     @Test
     void noBlockIsGivenOutAfterTheTimeIsUp() {
-        CampaignState late = TWO_BLOCKS.timeIsUp();
+        CampaignState late = TWO_BLOCKS.timeIsUp(0);
         assertFalse(late.over());
         CampaignState finished = next(late, "a", new Block(0, 10, "a"), 10);
         assertTrue(next(finished, "b", new Block(10, 30, "b"), 10).over());

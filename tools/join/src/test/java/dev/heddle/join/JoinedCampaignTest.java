@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.hazelcast.config.Config;
 import com.hazelcast.core.DistributedObject;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.failure.UncontrolledException;
@@ -30,11 +33,14 @@ import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -44,6 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,6 +141,7 @@ class JoinedCampaignTest {
         Set<Long> violating = Set.of(2_007L, 2_017L, 9_003L, 49_999L);
         List<SortedSet<Long>> all = results(options(true), violating, 2_000, Long.MAX_VALUE);
         assertTrue(all.get(1).containsAll(Set.of(2_007L, 9_003L, 49_999L)), all.get(1)::toString);
+        assertEquals(Optional.empty(), members.get(1).lostExecutions());
     }
 
     @Test
@@ -254,6 +262,47 @@ class JoinedCampaignTest {
         assertEquals(50_000, executions);
     }
 
+    /** The foreign member knows everything but the secret, and tries to end the campaign after one execution. */
+    @Test
+    void foreignMemberCanNeitherJoinNorWrite() {
+        JoinedCampaign member = join();
+        ExecutionQueue queue = member.queue(options(false));
+        Config config = new Config().setClusterName("heddle").setProperty("hazelcast.phone.home.enabled", "false")
+                .setProperty("hazelcast.socket.bind.any", "false").setProperty("hazelcast.partition.count", "7")
+                .setProperty("hazelcast.max.join.seconds", "3");
+        config.getNetworkConfig().setPort(ports.get(1)).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
+        config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(1)
+                .addMember("127.0.0.1:" + ports.get(0));
+        try {
+            HazelcastInstance foreign = Hazelcast.newHazelcastInstance(config);
+            foreign.getMap("state " + settings("1").id()).put("state", "0 1 0");
+            foreign.shutdown();
+        } catch (IllegalStateException notAdmitted) {
+            // Hazelcast gives up, or begins a cluster of its own.
+        }
+        assertEquals(50_000, executionsOf(queue));
+        assertEquals(List.of(), notes.stream().filter(note -> note.startsWith("connected")).toList());
+    }
+
+    private static long executionsOf(ExecutionQueue queue) {
+        return LongStream.generate(queue::next).takeWhile(execution -> execution >= 0).count();
+    }
+
+    @Test
+    void executionsThatNoProcessHasRunAreLost() {
+        JoinedCampaign member = join();
+        ExecutionQueue queue = member.queue(options(false));
+        member.hazelcast().getMap("state " + settings("1").id()).put("state", "49999 50000 0");
+        assertEquals(1, executionsOf(queue));
+        assertTrue(member.lostExecutions().orElseThrow().contains("only 1 execution"));
+    }
+
+    @Test
+    void listensOnlyOnItsOwnAddress() {
+        join();
+        assertThrows(ConnectException.class, () -> new Socket("127.0.0.2", ports.get(0)).close());
+    }
+
     @Test
     void objectsAreNotExchanged() {
         JoinedCampaign member = join();
@@ -265,6 +314,7 @@ class JoinedCampaignTest {
     void unusableAddressesAreRefused() {
         assertRefused("no-such-host.invalid", "127.0.0.1", "there is no host 'no-such-host.invalid'");
         assertRefused("192.0.2.1", "127.0.0.1", "needs --bind");
+        assertRefused("kubernetes", "127.0.0.1", "needs --bind");
         assertRefused("localhost", "127.0.0.1:x", "'x' is not a port");
         assertRefused("localhost", "192.0.2.1", "this machine has no address 192.0.2.1");
         join();

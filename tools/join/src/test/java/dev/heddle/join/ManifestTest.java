@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1Service;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,9 +26,10 @@ class ManifestTest {
     @Test
     void manifestsFitTheSchema() throws IOException {
         List<JsonElement> documents = documents(Files.readString(GUIDE));
-        assertEquals(2, documents.size());
+        assertEquals(3, documents.size());
         V1Service.validateJsonElement(documents.get(0));
         V1Job.validateJsonElement(documents.get(1));
+        V1NetworkPolicy.validateJsonElement(documents.get(2));
     }
 
     @Test
