@@ -36,14 +36,14 @@ runs:
 
     - id: cache
       if: inputs.merge != 'true'
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ${{ runner.temp }}/heddle-cache
         key: ${{ steps.prepare.outputs.artifact }}-${{ runner.os }}-${{ github.sha }}
         restore-keys: ${{ steps.prepare.outputs.artifact }}-${{ runner.os }}-
 
     - if: inputs.merge == 'true'
-      uses: actions/download-artifact@v4
+      uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
       with:
         pattern: ${{ inputs.name }}-shard-*
         path: ${{ steps.prepare.outputs.results }}
@@ -63,13 +63,13 @@ runs:
 
     # Saved in a step of its own, because actions/cache saves nothing if a test is flaky.
     - if: ${{ !cancelled() && steps.cache.outcome == 'success' && steps.cache.outputs.cache-hit != 'true' }}
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ${{ runner.temp }}/heddle-cache
         key: ${{ steps.cache.outputs.cache-primary-key }}
 
     - if: ${{ !cancelled() && steps.prepare.outcome == 'success' }}
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
       with:
         name: ${{ steps.prepare.outputs.artifact }}
         path: ${{ steps.prepare.outputs.results }}
