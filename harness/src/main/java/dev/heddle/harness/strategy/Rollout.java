@@ -18,6 +18,9 @@ import java.util.concurrent.TimeUnit;
  * the last node.
  */
 public final class Rollout implements Strategy {
+    /** The shortest time for which all nodes serve between two steps. A pass names this limit. */
+    public static final int MIN_GAP_SECONDS = 20;
+
     /** The share of executions with a rollout. Some properties are checked only in executions without faults. */
     private static final double SHARE = 0.8;
     /** The share of rollouts that turn back. */
@@ -28,7 +31,7 @@ public final class Rollout implements Strategy {
      * The time for which all nodes serve before the next node is replaced. With a shorter time, every cluster with a
      * singleton would meet a known defect of Akka (docs/finds.md), which the fault {@code shutdown} finds.
      */
-    private static final LogUniform GAP_MILLIS = new LogUniform(20_000, 30_000);
+    private static final LogUniform GAP_MILLIS = new LogUniform(MIN_GAP_SECONDS * 1_000, 30_000);
     private static final long UNPLANNED = Long.MAX_VALUE;
 
     private final Strategy rest;

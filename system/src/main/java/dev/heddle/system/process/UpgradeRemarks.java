@@ -4,6 +4,7 @@ import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.strategy.Rollout;
 import dev.heddle.harness.world.World;
 
 /** The remarks by which the result of a search names the stages of an upgrade that no execution has reached. */
@@ -14,6 +15,8 @@ record UpgradeRemarks(World world, Definition scenario) {
     private static final String NO_COMMAND = "no command was sent while both versions ran";
     private static final String ONLY_LOGGED =
             "messages that the other version cannot deserialize (real remoting only logs and drops them)";
+    private static final String FAST =
+            "rollouts that replace the next node after less than " + Rollout.MIN_GAP_SECONDS + " s";
 
     void started(Node node) {
         if (node.version() != AppVersion.ONLY) {
@@ -21,6 +24,7 @@ record UpgradeRemarks(World world, Definition scenario) {
         }
         if (node.version() == AppVersion.NEW) {
             recordStage(!runs(AppVersion.OLD), NOT_COMPLETED);
+            recordStage(false, FAST);
             recordStage(!scenario.realRemoting, ONLY_LOGGED);
             if (scenario.commands() != null && runs(AppVersion.OLD)) {
                 recordStage(false, NO_COMMAND);

@@ -73,6 +73,7 @@ class UpgradeTest {
     void aCompatibleUpgradeIsCompletedInSilence(String scenario) {
         String text = fuzz(scenario, ExitCode.OK);
         assertTrue(text.contains("; upgrade in "), text);
+        assertTrue(text.contains("rollouts that replace the next node after less than 20 s"), text);
         assertFalse(text.matches(".*no (node was upgraded|upgrade reached|command was sent).*"), text);
     }
 
