@@ -21,6 +21,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.InSimulatedTime;
 import dev.heddle.harness.strategy.Outcome;
@@ -45,6 +46,7 @@ public final class Session {
     private final Coordinator coordinator;
     private final Target target;
     private final Header header;
+    private final ScheduleOrigin origin;
     private Timeline timeline;
     private int position;
     private int edits;
@@ -57,6 +59,7 @@ public final class Session {
      * @param header the header of the schedule with the events
      */
     public Session(Coordinator coordinator, Target target, Header header, List<Event> events) {
+        origin = events.isEmpty() ? ScheduleOrigin.WRITTEN : ScheduleOrigin.EDITED;
         this.coordinator = coordinator;
         this.target = target;
         this.header = header;
@@ -360,6 +363,11 @@ public final class Session {
         }
         Violation violation = outcome instanceof Outcome.Violated violated ? violated.violation() : null;
         return new Schedule(header.withViolation(violation == null ? "" : violation.shape()), events);
+    }
+
+    /** Returns the origin of the schedules that this session saves. A person has at least chosen where they end. */
+    public ScheduleOrigin origin() {
+        return origin;
     }
 
     /** Describes the outcome of an execution. */

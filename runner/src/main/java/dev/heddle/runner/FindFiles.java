@@ -2,6 +2,7 @@ package dev.heddle.runner;
 
 import dev.heddle.harness.fuzz.Find;
 import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,8 @@ final class FindFiles {
     }
 
     private SavedFind write(Find find, String name) {
-        String text = ScheduleFormat.write(find.schedule(), List.of(summary(find), "execution " + find.execution()));
+        String text = ScheduleFormat.write(
+                find.schedule(), ScheduleOrigin.FOUND, List.of(summary(find), "execution " + find.execution()));
         return new SavedFind(find, files.saveSchedule(name, text));
     }
 

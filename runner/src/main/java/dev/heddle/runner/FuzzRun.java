@@ -10,6 +10,7 @@ import dev.heddle.harness.fuzz.CampaignResult;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.minimizer.explanation.Story;
@@ -159,7 +160,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     /** Minimizes a find. An error leaves the find as it was. */
     private SavedFind minimized(SavedFind find, Minimization minimization, int number) {
         try {
-            return find.withMinimized(minimization.run(find.find().schedule(), number));
+            return find.withMinimized(minimization.run(find.find().schedule(), ScheduleOrigin.FOUND, number));
         } catch (HookError | RuntimeException e) {
             context.listener().note(find.schedule() + " could not be minimized: " + e);
             return find;

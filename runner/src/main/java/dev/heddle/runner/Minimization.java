@@ -10,6 +10,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
@@ -49,11 +50,12 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     /**
      * Minimizes a schedule.
      *
+     * @param origin the origin of the schedule, which the results inherit
      * @param number the 0-based index of the find in its run
      */
-    public MinimizedFind run(Schedule schedule, int number) {
+    public MinimizedFind run(Schedule schedule, ScheduleOrigin origin, int number) {
         context.listener().begins("minimizing");
-        ProgressListener progress = new ProgressListener(schedule, RunFiles.name("minimized", number, ""));
+        ProgressListener progress = new ProgressListener(schedule, origin, RunFiles.name("minimized", number, ""));
         try {
             return saved(progress, minimized(schedule, progress));
         } catch (UnreliableException e) {
@@ -89,13 +91,13 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
 
     private MinimizedFind saved(ProgressListener progress, Minimized minimized) {
         Execution smallest = minimized.execution();
-        Path file = files.saveSchedule(progress.name + ".schedule", text(smallest, progress.from));
+        Path file = files.saveSchedule(progress.name + ".schedule", progress.text(smallest));
         context.listener().begins("explaining " + progress.name + ".schedule");
         Story story = context.explain(smallest.schedule(), smallest.violation(), target);
         saveTrace(smallest.schedule(), story, progress.name + ".trace");
         List<MinimizedFind.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {
-            others.add(new MinimizedFind.Other(other, files.saveNext("other", text(other, progress.from))));
+            others.add(new MinimizedFind.Other(other, files.saveNext("other", progress.text(other))));
         }
         if (file == null || context.control().stopRequested()) {
             return new MinimizedFind(minimized, file, story, others, Verification.NONE, null);
@@ -111,11 +113,6 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         return new Schedule(header, execution.schedule().events());
     }
 
-    private static String text(Execution execution, Schedule from) {
-        String summary = execution.violation().invariant() + ": " + execution.violation().detail();
-        return ScheduleFormat.write(recorded(execution), List.of(summary, "minimized from " + from.length()));
-    }
-
     private void saveTrace(Schedule schedule, Story story, String name) {
         try {
             ExecutionRecord steps = Replay.recording(schedule)
@@ -129,6 +126,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     /** Reports progress, saves the best schedule so far, and notices candidates that hang. */
     private final class ProgressListener implements MinimizerListener {
         private final Schedule from;
+        private final ScheduleOrigin origin;
         private final String name;
         private final List<EngineExperiment> experiments = new CopyOnWriteArrayList<>();
         private Execution best;
@@ -136,9 +134,16 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         private Path file;
         private long savedNanos;
 
-        ProgressListener(Schedule from, String name) {
+        ProgressListener(Schedule from, ScheduleOrigin origin, String name) {
             this.from = from;
+            this.origin = origin;
             this.name = name;
+        }
+
+        String text(Execution execution) {
+            String summary = execution.violation().invariant() + ": " + execution.violation().detail();
+            return ScheduleFormat.write(
+                    recorded(execution), origin, List.of(summary, "minimized from " + from.length()));
         }
 
         @Override
@@ -165,7 +170,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
             if (best != saved) {
                 saved = best;
                 savedNanos = WallClock.nanos();
-                file = files.saveSchedule(name + ".schedule", text(best, from));
+                file = files.saveSchedule(name + ".schedule", text(best));
             }
             return file;
         }

@@ -13,7 +13,7 @@ final class HeaderFormat {
     private static final List<String> REQUIRED = List.of("target", "nodes", "network", "seed");
     private static final List<String> OPTIONAL = List.of(
             "bugs", "target-options", "timing", "begins-at", "invariants", "skip-invariants", "check-every",
-            "violation");
+            "violation", ScheduleOrigin.KEY);
     private static final int MAX_NODES = 1000;
 
     private record Line(String raw, String value, int number) {}
@@ -97,6 +97,8 @@ final class HeaderFormat {
                 throw new ScheduleException(file, endLine, "the header '" + key + ": …' is missing");
             }
         }
+        // The origin belongs to the file, so it is only checked here.
+        parsed(ScheduleOrigin.KEY, ScheduleOrigin::parse, null);
         return new Header(
                 value("target"),
                 (int) number("nodes", 1, MAX_NODES),

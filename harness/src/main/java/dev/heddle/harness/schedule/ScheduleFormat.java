@@ -27,6 +27,13 @@ public final class ScheduleFormat {
 
     private ScheduleFormat() {}
 
+    /** Returns the text of a schedule file, which states its origin. */
+    public static String write(Schedule schedule, ScheduleOrigin origin, List<String> comments) {
+        String text = write(schedule, comments);
+        int endOfHeaders = text.indexOf("\n\n") + 1;
+        return text.substring(0, endOfHeaders) + origin.line(text) + "\n" + text.substring(endOfHeaders);
+    }
+
     /** Returns a schedule as text, with comments above the events. Each comment is one line, without {@code #}. */
     public static String write(Schedule schedule, List<String> comments) {
         StringBuilder out = new StringBuilder();

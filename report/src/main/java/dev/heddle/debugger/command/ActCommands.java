@@ -144,7 +144,7 @@ final class ActCommands {
                 ? List.of(schedule.header().violation() + ": " + session.timeline().violation().detail())
                 : List.of();
         try {
-            WholeFile.write(file, ScheduleFormat.write(schedule, comments));
+            WholeFile.write(file, ScheduleFormat.write(schedule, session.origin(), comments));
         } catch (IOException e) {
             throw new DebuggerException(
                     "cannot write '" + name + "' (" + FileErrors.to(file, e) + "); choose another name");

@@ -274,6 +274,7 @@ class CommandsTest {
                 debugger.say("save " + file));
         List<String> lines = Files.readAllLines(file);
         assertEquals("drop n1 -> n2 Count{1} #1", lines.get(lines.size() - 1));
+        assertTrue(lines.contains("origin: edited"), lines::toString);
         assertTrue(debugger.refused("save " + file).contains("exists; choose another name"));
         assertEquals("cannot write '" + folder.resolve("no/where") + "' (there is no folder "
                 + folder.resolve("no")

@@ -9,6 +9,7 @@ import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import java.util.function.Supplier;
  * @param name the file, as the user named it
  * @param lines the number of each event's line, from 1
  */
-public record ScheduleFile(String name, Schedule schedule, List<Integer> lines) {
+public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, ScheduleOrigin origin) {
     /** Reads a schedule file. An unreadable file is a {@link UsageException}. */
     public static ScheduleFile read(String name) {
         try {
@@ -37,7 +38,8 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines) 
                         + path.resolve("found.schedule"));
             }
             Schedule schedule = ScheduleFormat.read(path, Faults.VOCABULARY);
-            return new ScheduleFile(name, schedule, linesOfEvents(Files.readAllLines(path)));
+            String text = Files.readString(path);
+            return new ScheduleFile(name, schedule, linesOfEvents(text.lines().toList()), ScheduleOrigin.of(text));
         } catch (ScheduleException e) {
             throw new UsageException(e.getMessage(), e);
         } catch (IOException e) {
@@ -105,7 +107,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines) 
     }
 
     public ScheduleFile withHeader(Header header) {
-        return new ScheduleFile(name, new Schedule(header, schedule.events()), lines);
+        return new ScheduleFile(name, new Schedule(header, schedule.events()), lines, origin);
     }
 
     /** Returns the line number of an event; both count from 1. */

@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.page.RecordedExecution;
@@ -20,7 +21,8 @@ record FailureFiles(SuiteOptions options, Consumer<String> notes) {
     Path saveSchedule(String test, Trial failing) {
         Schedule schedule = schedule(test, failing);
         return files(schedule).saveSchedule(name(test) + ".schedule",
-                ScheduleFormat.write(schedule, List.of(failing.failures().get(test).violation().detail())));
+                ScheduleFormat.write(schedule, ScheduleOrigin.FOUND,
+                        List.of(failing.failures().get(test).violation().detail())));
     }
 
     /** Saves the page of a diagnosis. Returns its file, or null. */

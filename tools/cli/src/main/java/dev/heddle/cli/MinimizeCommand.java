@@ -23,6 +23,7 @@ import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,7 +55,8 @@ final class MinimizeCommand extends Subcommand {
     public Integer call() {
         MinimizerOptions options = new MinimizerOptions(
                 jobs.count(), MinimizerOptions.LONG_REPLAYS, DurationOption.nanos("--time", time));
-        Schedule schedule = checks.read(file).schedule();
+        ScheduleFile source = checks.read(file);
+        Schedule schedule = source.schedule();
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
             TerminalListener listener = new TerminalListener(output(), status(), find -> {});
@@ -65,8 +67,8 @@ final class MinimizeCommand extends Subcommand {
                             Faults.moves(resolved.target().faults(), resolved.target().preferences().weights()),
                             FreshExecutions.BY_DEFAULT, options, Distribution.NONE);
             Header header = schedule.header().withNodes(resolved.header().nodes());
-            MinimizedFind result =
-                    new Minimization(context, resolved, files, terms).run(new Schedule(header, schedule.events()), 0);
+            MinimizedFind result = new Minimization(context, resolved, files, terms)
+                    .run(new Schedule(header, schedule.events()), source.origin(), 0);
             Path page = !result.replayable() || environment().interrupts().requested()
                     ? null
                     : new ReportFile(context, resolved, files, null)

@@ -13,6 +13,7 @@ import java.util.stream.StreamSupport;
 /** The source tree that the architecture tests inspect. */
 final class SourceTree {
     private static final List<String> SOURCES = List.of(".java", ".aj");
+    private static final List<String> BUILT = List.of("target", "runs", "node_modules");
     private static final Pattern MODULE = Pattern.compile(" *<module>(.*)</module>");
 
     private SourceTree() {}
@@ -46,9 +47,14 @@ final class SourceTree {
 
     /** Returns the source files of all modules. */
     static List<Path> sources() {
+        return files(SOURCES);
+    }
+
+    /** Returns the files with one of these endings, except those that a build or a run has written. */
+    static List<Path> files(List<String> endings) {
         try (Stream<Path> files = Files.walk(root())) {
             return files.filter(Files::isRegularFile)
-                    .filter(f -> SOURCES.stream().anyMatch(s -> f.toString().endsWith(s)))
+                    .filter(f -> endings.stream().anyMatch(s -> f.toString().endsWith(s)))
                     .filter(f -> !built(root().relativize(f)))
                     .sorted()
                     .toList();
@@ -58,7 +64,7 @@ final class SourceTree {
     }
 
     private static boolean built(Path file) {
-        return StreamSupport.stream(file.spliterator(), false).anyMatch(part -> part.toString().equals("target"));
+        return StreamSupport.stream(file.spliterator(), false).anyMatch(part -> BUILT.contains(part.toString()));
     }
 
     static List<String> lines(Path file) {

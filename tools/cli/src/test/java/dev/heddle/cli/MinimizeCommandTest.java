@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
@@ -219,5 +220,19 @@ class MinimizeCommandTest {
         assertTrue(run.out().contains(unverified + " went elsewhere"), run.out());
         assertTrue(Files.exists(unverified));
         assertFalse(Files.exists(unverified.resolveSibling("minimized.schedule")));
+    }
+
+    @Test
+    void theResultKeepsTheOriginOfItsInput() throws IOException {
+        CliRun.fuzzToy(out.resolve("search"), "--bug", ToyTargets.GREEDY, "--seed", "7");
+        assertEquals(ScheduleOrigin.FOUND, ScheduleOrigin.of(result("search/toy-greedy-45-7")));
+
+        minimize(saved(HEAD + "violation: fair-share\n" + TWO_GREETINGS));
+        assertEquals(ScheduleOrigin.WRITTEN, ScheduleOrigin.of(result("toy-greedy-45-7")));
+
+        Path forged = saved(HEAD + "violation: fair-share\norigin: found 00000000\n" + TWO_GREETINGS);
+        minimize(forged);
+        assertEquals(ScheduleOrigin.EDITED, ScheduleOrigin.of(result("toy-greedy-45-7-2")));
+        assertTrue(CliRun.toy("replay", forged.toString()).out().contains("edited)"));
     }
 }

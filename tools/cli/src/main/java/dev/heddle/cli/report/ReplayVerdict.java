@@ -2,6 +2,7 @@ package dev.heddle.cli.report;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.json.Json;
@@ -90,6 +91,7 @@ public record ReplayVerdict(
         Outcome outcome = result == null ? null : result.outcome();
         return new Json()
                 .put("schedule", file)
+                .put("origin", source == null ? null : source.origin().words())
                 .put("outcome", outcome())
                 .put("exit", exit)
                 .put("message", message)
@@ -163,7 +165,8 @@ public record ReplayVerdict(
 
     private String figures() {
         return result.executed() == null ? "" : " (" + result.executed().length()
-                + (result.skipped() == 0 ? "" : String.format(Locale.ROOT, ", %,d skipped", result.skipped())) + ")";
+                + (result.skipped() == 0 ? "" : String.format(Locale.ROOT, ", %,d skipped", result.skipped()))
+                + (source != null && source.origin() == ScheduleOrigin.EDITED ? ", edited)" : ")");
     }
 
     private static List<String> suspects(String heading) {

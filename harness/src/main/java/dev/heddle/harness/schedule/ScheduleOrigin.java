@@ -1,0 +1,56 @@
+package dev.heddle.harness.schedule;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/**
+ * The way in which a schedule file came about, which its header {@code origin} states. The claim {@code found} is
+ * followed by a checksum of the other headers and the events, so it lapses when the file is edited.
+ */
+public enum ScheduleOrigin {
+    /** A search has found the schedule, and only Heddle's minimizer may have changed it. */
+    FOUND("found"),
+    /** A person has changed the schedule, in an editor or in the debugger. */
+    EDITED("edited"),
+    /** A person has written the schedule. Heddle states the origin of each file, so this is also the default. */
+    WRITTEN("written by hand");
+
+    static final String KEY = "origin";
+    private static final String PREFIX = KEY + ": ";
+
+    private final String words;
+
+    ScheduleOrigin(String words) {
+        this.words = words;
+    }
+
+    /** Returns the origin as the header states it, without the checksum. */
+    public String words() {
+        return words;
+    }
+
+    /** Returns the true origin of a schedule's text. */
+    public static ScheduleOrigin of(String text) {
+        ScheduleOrigin stated = text.lines().takeWhile(line -> !line.isEmpty()).filter(line -> line.startsWith(PREFIX))
+                .findFirst().map(line -> parse(line.substring(PREFIX.length()).trim())).orElse(WRITTEN);
+        return stated == FOUND && text.lines().noneMatch(FOUND.line(text)::equals) ? EDITED : stated;
+    }
+
+    /** @throws IllegalArgumentException if the value of the header names no origin */
+    static ScheduleOrigin parse(String value) {
+        String stated = value.replaceFirst("^found [0-9a-f]{8}$", FOUND.words);
+        return Stream.of(values()).filter(origin -> origin.words.equals(stated)).findFirst().orElseThrow(
+                () -> new IllegalArgumentException("unknown origin '" + value + "'; write '" + EDITED.words + "' or '"
+                        + WRITTEN.words + "'"));
+    }
+
+    /** Returns the header line for a schedule's text. */
+    String line(String text) {
+        CRC32 checksum = new CRC32();
+        text.lines().filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith(PREFIX))
+                .forEach(line -> checksum.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
+        return PREFIX + words + (this == FOUND ? " " + HexFormat.of().toHexDigits((int) checksum.getValue()) : "");
+    }
+}
