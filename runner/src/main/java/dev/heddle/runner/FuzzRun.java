@@ -10,6 +10,7 @@ import dev.heddle.harness.fuzz.CampaignResult;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.minimizer.explanation.Story;
@@ -84,9 +85,11 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         // Add the head start of any process that began this campaign earlier.
         long nanosToFind = (observer.nanosToFind > 0 ? observer.nanosToFind : own.tally().nanos())
                 + Math.max(0, total.nanos() - own.tally().nanos());
-        long share = plan.distribution().executionsOf(options.executions());
         SearchEvidence evidence = new SearchEvidence(target.target(), target.target().invariants(target.invariants()),
-                total, options.timeNanos() == Long.MAX_VALUE || share == 0 ? share : SearchEvidence.UNPLANNED);
+                total, new SearchEvidence.Completeness(plan.distribution().isPart(),
+                        finds.isEmpty() && !context.control().stopRequested()
+                                ? plan.distribution().lostExecutions()
+                                : Optional.empty()));
         return new FuzzResult(options, new CampaignResult(own.ending(), own.finds(), total), nanosToFind,
                 evidence, finds, pages(finds), plan.accepted(), reached);
     }
@@ -156,7 +159,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     /** Minimizes a find. An error leaves the find as it was. */
     private SavedFind minimized(SavedFind find, Minimization minimization, int number) {
         try {
-            return find.withMinimized(minimization.run(find.find().schedule(), number));
+            return find.withMinimized(minimization.run(find.find().schedule(), ScheduleOrigin.FOUND, number));
         } catch (HookError | RuntimeException e) {
             context.listener().note(find.schedule() + " could not be minimized: " + e);
             return find;

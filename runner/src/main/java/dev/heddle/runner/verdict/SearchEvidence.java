@@ -18,11 +18,15 @@ import java.util.stream.Stream;
  * The facts by which a search without a failure earns its pass.
  *
  * @param selected the invariants that were to be checked
- * @param planned the number of executions that had to run, or {@link #UNPLANNED}
  */
-public record SearchEvidence(Target target, List<Invariant> selected, Tally tally, long planned) {
-    /** The planned executions of a search with a time limit. */
-    public static final long UNPLANNED = -1;
+public record SearchEvidence(Target target, List<Invariant> selected, Tally tally, Completeness completeness) {
+    /**
+     * The relation of the tally to the whole campaign.
+     *
+     * @param shard true for one of several parts, which may be empty; their merge is judged again
+     * @param lost a sentence about executions that no process has reported
+     */
+    public record Completeness(boolean shard, Optional<String> lost) {}
 
     static final String AT_LIMIT =
             "look for a livelock, which keeps the system from coming to rest, or raise the bound of the check";
@@ -31,8 +35,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     /** Returns a sentence about the first requirement of a pass that the search has not met. */
     Optional<String> missing() {
-        if (planned == 0) {
-            // There are more shards than executions. The merge of all shards is judged again.
+        if (completeness.shard && tally.executions() == 0) {
             return Optional.empty();
         }
         return Stream.<Supplier<Optional<String>>>of(this::lostExecutions, this::notStarted, this::notUp,
@@ -41,11 +44,9 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     private Optional<String> lostExecutions() {
-        long due = Math.max(planned, tally.executions());
-        long ended = extent().executions();
-        return when(tally.executions() == 0, NOTHING + "it ended before its first execution; give it more time")
-                .or(() -> when(ended < due, Quantity.of(due - ended) + " of " + Quantity.of(due, "execution")
-                        + " were lost, and have no result; run the search again"));
+        return completeness.lost.or(
+                () -> when(tally.executions() == 0,
+                        NOTHING + "it ended before its first execution; give it more time"));
     }
 
     private Optional<String> notStarted() {

@@ -230,7 +230,8 @@ class EntriesTest {
     @Test
     @SetSystemProperty(key = "heddle.test", value = "true")
     void theEngineFailsASelectedTestThatItCannotFind() {
-        assertEquals(Map.of("each", "FAILED", "Heddle", "FAILED"), launch(DiscoverySelectors.selectMethod(RealRows.class, "each")));
+        assertEquals(Map.of("each", "FAILED", "Heddle", "FAILED"),
+                launch(DiscoverySelectors.selectMethod(RealRows.class, "each")));
         assertEquals("FAILED", launch(RealRows.class).get("each"));
     }
 
