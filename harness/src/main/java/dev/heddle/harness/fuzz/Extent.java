@@ -102,11 +102,6 @@ public record Extent(
         return counts;
     }
 
-    /** Returns the number of executions that have ended. */
-    public long executions() {
-        return ends.values().stream().mapToLong(Long::longValue).sum();
-    }
-
     /** Returns the sorted texts of the remarks on a topic. */
     public List<String> texts(Remark.Topic topic) {
         return topic.textsIn(remarks.keySet());
@@ -118,7 +113,7 @@ public record Extent(
     }
 
     public long meanMillis() {
-        return totalMillis / Math.max(1, executions());
+        return totalMillis / Math.max(1, ends.values().stream().mapToLong(Long::longValue).sum());
     }
 
     /** Returns a summary in one line. */
