@@ -58,6 +58,8 @@ way_sbt() {
     echo 'addSbtPlugin("com.github.sbt.junit" % "sbt-jupiter-interface" % "0.15.1")' > project/plugins.sbt
     with_release < "$here/table/build.sbt" > build.sbt
     tests='sbt heddleTest' scenario='sbt test'
+    # Ctrl-C only cancels the task.
+    codes[5]=1
 }
 
 way_action() {
@@ -120,7 +122,7 @@ row() {
     done
     cell 3 unsupported expect "$tests" 'UnsupportedTest#startsAProgram' 'accept-unsupported|acceptUnsupported'
     cell 4 never-came-up expect "$scenario" 'n1 did not come up in'
-    cell 5 pass interrupt "${endless:-export HEDDLE_TIME=10m; $tests}" 'interrupted|its run has not ended'
+    cell 5 endless interrupt "${endless:-export HEDDLE_TIME=10m; $tests}" 'interrupted|its run has not ended'
 }
 
 print_table() {

@@ -102,7 +102,7 @@ public final class EmbeddedSuite {
 
     /**
      * Begins to judge all classes of a build in the background, so that they share the workers and the time. The
-     * summary is written before the last result is complete.
+     * summary is written before the last result is complete. Cancelling one result stops the whole run.
      *
      * @param classes the names of the selected tests by their classes, in order; no names stand for all tests
      * @return the future verdicts of each class; empty for a class of another part of the run
@@ -111,13 +111,19 @@ public final class EmbeddedSuite {
             Map<Class<?>, List<String>> classes, UnaryOperator<String> settings) {
         Map<Class<?>, CompletableFuture<List<TestVerdict>>> results = new LinkedHashMap<>();
         classes.keySet().forEach(type -> results.put(type, new CompletableFuture<>()));
-        new Thread(() -> {
+        Thread suite = new Thread(() -> {
             try {
                 judgeAndSave(classes, new Settings(settings), (type, verdicts) -> results.get(type).complete(verdicts));
             } catch (RuntimeException | Error e) {
                 results.values().forEach(future -> future.completeExceptionally(e));
             }
-        }, "heddle-suite").start();
+        }, "heddle-suite");
+        results.values().forEach(future -> future.whenComplete((verdicts, error) -> {
+            if (future.isCancelled()) {
+                suite.interrupt();
+            }
+        }));
+        suite.start();
         return results;
     }
 

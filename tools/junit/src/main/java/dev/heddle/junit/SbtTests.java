@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import sbt.testing.AnnotatedFingerprint;
@@ -139,9 +140,13 @@ public final class SbtTests implements Framework {
 
         private List<TestVerdict> verdicts() {
             try {
-                return result.join();
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof RuntimeException cause ? cause : e;
+                return result.get();
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : new CompletionException(e.getCause());
+            } catch (InterruptedException e) {
+                // After Ctrl-C, sbt's JVM lives on, and would go on with the run.
+                result.cancel(true);
+                throw new IllegalStateException("interrupted, so there is no result; run the tests again");
             }
         }
     }
