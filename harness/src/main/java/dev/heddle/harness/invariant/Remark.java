@@ -25,6 +25,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         CAME_UP,
         /** A clause that says why the process that is the subject did not come up, and what to do. */
         NOT_UP,
+        /** No text. The application has handled a client's command. */
+        HANDLED,
         /** No text. A client got an answer that is not an error. */
         SERVED,
         /** The name of a fault that has acted. */

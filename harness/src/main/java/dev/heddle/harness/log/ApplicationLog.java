@@ -13,10 +13,13 @@ public final class ApplicationLog {
     private static final int MAX_LINES = 1_000;
     private static final int MAX_TEXT = 10_000;
     private static final int MAX_RECENT = 2_000;
-    /** The marks of an error in the output of a logging library, and in other text on standard error. */
-    private static final Pattern ERROR_LEVEL = Pattern.compile("\\b(ERROR|SEVERE|FATAL)\\b");
+    /** The level of an error in the output of a logging library, or the class of an exception. */
+    private static final Pattern ERROR_MARK =
+            Pattern.compile("\\b(ERROR|SEVERE|FATAL)\\b|\\w\\.[A-Z]\\w*(Exception|Error)\\b");
+
+    /** The words of an error on standard error, which some libraries also use for their ordinary log. */
     private static final Pattern ERROR_WORD =
-            Pattern.compile("(Exception|Error)\\b|(?i)\\b(error|fatal|failed|cannot|could not|unable)\\b");
+            Pattern.compile("(?i)\\b(error|fatal|failed|cannot|could not|unable|usage)\\b");
 
     private static volatile Supplier<ApplicationLog> ofThread = () -> null;
 
@@ -112,7 +115,7 @@ public final class ApplicationLog {
     /** Takes text that the application has written to a standard stream, whose level is OUT or ERR. */
     void printed(String level, String text) {
         remember(text);
-        if (ERROR_LEVEL.matcher(text).find() || level.equals("ERR") && ERROR_WORD.matcher(text).find()) {
+        if (ERROR_MARK.matcher(text).find() || level.equals("ERR") && ERROR_WORD.matcher(text).find()) {
             onError.accept(text);
         }
         print(level, text);

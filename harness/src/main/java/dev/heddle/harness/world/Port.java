@@ -33,6 +33,7 @@ import java.util.TreeSet;
  */
 public final class Port {
     private static final int MAX_DELIVERIES_PER_STEP = 10_000;
+    private static final Remark HANDLED = new Remark(Remark.Topic.HANDLED, "");
 
     private final Endpoints endpoints;
     private final PendingEvents pendingEvents;
@@ -167,6 +168,13 @@ public final class Port {
         SortedSet<Remark> taken = new TreeSet<>(remarks);
         remarks.clear();
         return taken;
+    }
+
+    /** Reports that a node has finished handling a client's command. An answer implies that. */
+    public void handledCommand(Node node) {
+        if (node != null && node.up()) {
+            remarks.add(HANDLED);
+        }
     }
 
     /** Reports an answer to a client. */

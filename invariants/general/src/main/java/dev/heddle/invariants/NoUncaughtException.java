@@ -4,6 +4,7 @@ import dev.heddle.harness.failure.MissingClass;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
+import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
@@ -13,7 +14,7 @@ import dev.heddle.harness.world.World;
 import java.util.List;
 
 /**
- * No uncaught exception: no exception leaves an actor's handler.
+ * No uncaught exception: no exception leaves a handler or a thread, and no process exits with an error.
  *
  * <p>The engine decides which exceptions count ({@link Cluster#failure()}); injected ones do not. A violation is
  * identified by the exception's class and by its top frame in the application, if it has one. An exception wrapped in
@@ -56,11 +57,15 @@ final class NoUncaughtException implements Invariant {
         String wrapped = reason == thrown ? "" : ", caused by " + StableText.of(reason);
         String detail = MissingClass.of(origin)
                 .map(missing -> MissingClass.explain(failure.actor(), missing))
-                .orElseGet(() -> Text.line(failure.actor() + " threw " + StableText.of(thrown) + wrapped)
+                .orElseGet(() -> Text.line(failure.actor() + " " + action(thrown) + wrapped)
                         + (frame == null ? "" : " in " + frame)
                         + (isWithoutStack(origin) ? " (without its stack)" : "")
                         + CauseChain.causes(reason, cause -> Text.line(StableText.of(cause))));
         return new Violation(ID, List.of(node), className(origin) + place(origin, frame), detail);
+    }
+
+    private static String action(Throwable thrown) {
+        return thrown instanceof FailedExit ? thrown.getMessage() : "threw " + StableText.of(thrown);
     }
 
     /**

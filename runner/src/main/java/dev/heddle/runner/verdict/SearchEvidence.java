@@ -39,7 +39,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
             return Optional.empty();
         }
         return Stream.<Supplier<Optional<String>>>of(this::lostExecutions, this::notStarted, this::notUp,
-                this::notReady, this::onlyErrors, this::nothingToCheck, this::undecidedProperty)
+                this::notReady, this::onlyErrors, this::nothingToCheck, this::ignoredCommands, this::undecidedProperty)
                 .flatMap(requirement -> requirement.get().stream()).findFirst();
     }
 
@@ -74,6 +74,12 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         return when(tally.answers() > 0 && extent().texts(Topic.SERVED).isEmpty(),
                 "the application served no client: all of " + Quantity.of(tally.answers(), "answer") + " were errors,"
                         + " such as an HTTP status 500; add Property.staysAvailable to have one explained");
+    }
+
+    private Optional<String> ignoredCommands() {
+        return when(tally.commands() > 0 && tally.answers() == 0 && extent().texts(Topic.HANDLED).isEmpty(),
+                "the application handled none of " + Quantity.of(tally.commands(), "command") + "; check that their"
+                        + " receiver runs and takes such commands, or add Property.answersEachCommand to have one explained");
     }
 
     private Optional<String> nothingToCheck() {

@@ -95,7 +95,6 @@ final class CommandRouter {
         } else if (ports.isEmpty()) {
             retry(command, request.port() == 0 ? "an HTTP server" : "a server on the port " + request.port());
         } else {
-            host.health.tookCommand();
             request.send(tcp.connectClient(process.node(), ports.get(0)), ports.get(0),
                     response -> answer(command.arrived(),
                             new HttpAnswer(Integer.parseInt(response.word(1)), response.text())));

@@ -9,6 +9,7 @@ import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
@@ -148,19 +149,24 @@ final class MainThread {
         return usesLauncher() || port.nowNanos() - begunNanos < START_NANOS;
     }
 
-    /** Called when the application calls {@link System#exit}. Throws if the node's first start has failed. */
+    /**
+     * Called when the application calls {@link System#exit}. After a fault, an error status is a way to recover. Before
+     * one, it is a failed start or a violation.
+     */
     void exits(int status) {
         host.health.exited(status);
-        if (status == 0 || !isFirstStart()) {
+        if (status == 0) {
             return;
         }
-        String failure = "called System.exit(" + status + ")";
-        rejectIfRefused(failure, null);
-        if (mayAlwaysFail()) {
-            throw HookError.wrong(hook(), failure + recentOutput(port, "; "));
-        } else if (port.faultFree()) {
-            port.failed(
-                    new Failure(node.index(), node.name(), new IllegalStateException("the application " + failure)));
+        FailedExit exit = new FailedExit(status);
+        if (isFirstStart()) {
+            rejectIfRefused(exit.getMessage(), null);
+            if (mayAlwaysFail()) {
+                throw HookError.wrong(hook(), exit.getMessage() + recentOutput(port, "; "));
+            }
+        }
+        if (port.faultFree() && !node.isServer() && (isFirstStart() || host.health.hasServed())) {
+            port.failed(new Failure(node.index(), node.name(), exit));
         }
     }
 

@@ -89,7 +89,7 @@ final class ProcessHealth {
         return endedNanos != null;
     }
 
-    private boolean hasServed() {
+    boolean hasServed() {
         List<ClientEvent> events = world.clients();
         return events.subList(firstClientEvent, events.size()).stream().anyMatch(
                 event -> event instanceof ClientEvent.Answered answer && answer.node() == index() && !answer.error());

@@ -14,6 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /** Applications that fail to start in the usual ways, and others that only look like them. */
@@ -94,6 +97,33 @@ final class Starts {
                 akka.actor.provider = cluster
                 akka.cluster.min-nr-of-members = 2
                 """)));
+    }
+
+    Scenario acceptsButNeverAnswers() {
+        return of(() -> {
+            try (ServerSocket server = new ServerSocket(8080)) {
+                while (true) {
+                    server.accept().close();
+                }
+            }
+        }).clientsSend(rng -> "GET /");
+    }
+
+    Scenario exitsAfterItsWork() {
+        return of(() -> {
+            Files.writeString(Path.of("report"), "done");
+            Runtime.getRuntime().exit(0);
+        });
+    }
+
+    Scenario exitsAfterServing() {
+        return of(() -> {
+            CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS).execute(() -> Runtime.getRuntime().exit(1));
+            new Thread(new FutureTask<Void>(() -> {
+                serve("200 OK");
+                return null;
+            })).start();
+        }).clientsSend(rng -> "GET /");
     }
 
     Scenario servesOnlyErrors() {

@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
 /** Properties that read answers, commands with their own receivers, and properties that are not decided. */
@@ -42,7 +43,8 @@ final class Tills {
                         busy = true;
                         getSelf().forward(loop, getContext());
                     })
-                    .matchAny(other -> {})
+                    .matchEquals("ignored", ignored -> {})
+                    .matchEquals("wait", wait -> new CountDownLatch(1).await())
                     .build();
         }
 
@@ -91,6 +93,18 @@ final class Tills {
 
     Scenario absenceWithoutAnswers() {
         return sending("ignored").always("no-refusal", s -> s.answers(Refusal.class).isEmpty());
+    }
+
+    Scenario unhandled() {
+        return sending("unknown");
+    }
+
+    Scenario blocked() {
+        return sending("wait");
+    }
+
+    Scenario withoutAnswers() {
+        return sending("ignored");
     }
 
     Scenario livelock() {

@@ -36,6 +36,8 @@ class EarnedPassTest {
             lingers                   | 2 | it logged "cannot bind" without a fault
             oneOfTwoFails             | 2 | worker did not come up
             servesOnlyErrors          | 2 | the application served no client
+            acceptsButNeverAnswers    | 2 | the application handled none of
+            exitsAfterItsWork         | 0 | no violation
             alwaysThrows              | 2 | the start of app threw
             servesDespiteAMissingPeer | 0 | no violation
             isReadyDespiteAnError     | 0 | no violation
@@ -53,8 +55,9 @@ class EarnedPassTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"throwsAfterAFault, the clock went back", "exitsInSomeExecutions, called System.exit(1)"})
-    void aMainMethodThatFailsOnlyInSomeExecutionsIsAViolation(String scenario, String words) {
+    @CsvSource({"throwsAfterAFault, the clock went back", "exitsInSomeExecutions, app called System.exit(1)",
+        "exitsAfterServing, app called System.exit(1)"})
+    void aFailureOfAnApplicationThatCanStartIsAViolation(String scenario, String words) {
         expect("Starts#" + scenario, "--executions 100", ExitCode.VIOLATION, words);
     }
 
@@ -67,6 +70,9 @@ class EarnedPassTest {
             wrongClass            |  2 | polite never saw an answer of the class Tills.Refusal
             absence               |  0 | no violation
             absenceWithoutAnswers |  2 | no-refusal never saw an answer
+            unhandled             |  2 | the application handled none of
+            blocked               |  2 | the application handled none of
+            withoutAnswers        |  0 | no violation
             livelock              |  2 | rests is undecided in
             needsACrash           |  2 | state-survives-restart was never checked
             rareSituation         |  0 | the situation busy never occurred

@@ -120,6 +120,10 @@ public final class ActorAdvice {
     public static void leaves(ActorCell cell) {
         Activity activity = Activity.current();
         if (activity != null && activity.actor() != null && activity.actor().cell() == cell) {
+            if (activity.actor().handlesCommand && activity.actor().endpoint() != null) {
+                host(cell.dispatcher()).port.handledCommand(activity.actor().endpoint().node());
+            }
+            activity.actor().handlesCommand = false;
             activity.leave();
             StoryAdvice.switchesActor();
         }
@@ -128,6 +132,9 @@ public final class ActorAdvice {
     /** Called before a message reaches the actor's own code. */
     public static void receives(ActorCell cell) {
         ScheduledMailbox mailbox = ((ControlledCell) cell).scheduledMailbox();
+        if (mailbox != null && cell.currentMessage() != null && cell.currentMessage().sender() instanceof ClientRef) {
+            mailbox.actor().handlesCommand = true;
+        }
         if (mailbox != null && mailbox.actor().isApplication()) {
             host(cell.dispatcher()).port.enters();
         }

@@ -11,6 +11,9 @@ public final class ActorIdentity {
     /** The number of calls that are running the actor's code. Calls nest if an actor invokes its own cell again. */
     int depth;
 
+    /** True while the actor handles a client's command, unless it has left the command unhandled. */
+    boolean handlesCommand;
+
     /**
      * @param endpoint null for an actor that serves all nodes
      * @param application false for Akka's own actors

@@ -33,6 +33,10 @@ public final class DroppedMessages extends AddressRef {
         if (message instanceof DeadLetter dead) {
             report(dead.message(), dead.recipient(), Reason.DEAD_LETTER);
         } else if (message instanceof UnhandledMessage unhandled) {
+            Activity activity = Activity.current();
+            if (activity != null && activity.actor() != null) {
+                activity.actor().handlesCommand = false;
+            }
             report(unhandled.message(), unhandled.recipient(), Reason.UNHANDLED);
         }
     }

@@ -13,6 +13,7 @@ import dev.heddle.akka.actor.ActorClient;
 import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.process.ArrivedCommand;
 import dev.heddle.system.process.ClientMessages;
 import dev.heddle.system.process.ProcessPlugin;
@@ -23,7 +24,6 @@ import scala.collection.immutable.Map.Map1;
 
 /** The router of clients' commands to the actors of one process. */
 final class ActorCommandRouter {
-
     private final ActorSystems systems;
     private final ClientMessages messages;
     private final Map<ActorRefProvider, ClientRefs> clients = new IdentityHashMap<>();
@@ -68,6 +68,11 @@ final class ActorCommandRouter {
             ClientRef client = clients.get(receiver.provider()).of(arrived.from(), arrived.operation());
             Activity.passOn(arriving ? arrived : null,
                     () -> receiver.tell(messages.message(command, new ActorClient(client)), client));
+            if (!(receiver instanceof ActorRefWithCell)) {
+                // A stream's stage has no handler that could report this.
+                SimulatedProcess process = SimulatedProcess.current();
+                process.jvm().port().handledCommand(process.node());
+            }
         }
         return receiver != null;
     }
