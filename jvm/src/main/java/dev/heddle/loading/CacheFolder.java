@@ -84,8 +84,9 @@ final class CacheFolder {
             }
             requireTrusted(folder, folder);
             if (Files.exists(file)) {
-                // In a private folder, the mode of a file does not matter.
-                if (!PRIVATE.containsAll(Files.getPosixFilePermissions(folder))) {
+                // In a private folder, the mode of this user's own file does not matter.
+                if (!PRIVATE.containsAll(Files.getPosixFilePermissions(folder))
+                        || !isThisUserOrRoot(Files.getOwner(file))) {
                     requireTrusted(file, folder);
                 }
                 Files.setLastModifiedTime(file, FileTime.fromMillis(System.currentTimeMillis()));

@@ -137,19 +137,22 @@ public final class ClientCommands {
         try {
             copy = translation.toScenario(answer, nobody::address);
         } catch (IllegalArgumentException e) {
-            return uncopied(answer, error, translation, e.getMessage());
+            return uncopied(answer, error, translation);
         }
         return reply(copy, error, null);
     }
 
-    private Reply uncopied(Object answer, boolean error, Translation translation, String reason) {
-        if (!translation.hasOtherClassFor(answer)) {
+    private Reply uncopied(Object answer, boolean error, Translation translation) {
+        // A value of a class that both sides know, such as a list, has failed because of another version of its parts.
+        boolean misfit = translation.hasOtherClassFor(answer)
+                || translation.isKnownToScenario(answer) && translation.isValue(answer);
+        if (!misfit) {
             return reply(answer, error, null);
         } else if (!(commands instanceof DrawnCommands)) {
             throw misfit(ObjectText.of(answer));
         }
         String text = translation.isValue(answer) ? ObjectText.of(answer) + MISFIT : text(answer);
-        return new Reply(text, KeptAnswer.ofOtherVersion(answer, reason), error);
+        return new Reply(text, KeptAnswer.ofOtherVersion(answer), error);
     }
 
     private String text(Object answer) {

@@ -225,7 +225,7 @@ public final class Definition {
         return commands.all();
     }
 
-    /** Returns the nodes to which a command could certainly have been sent, among them the node that got it. */
+    /** Returns the node that got a command, and the other nodes that the scenario certainly allows for it. */
     List<String> receiversLike(ClientEvent command) {
         String got = names.get(command.node());
         return names.stream().filter(node -> node.equals(got) || commands.canRedirect(command.text(), got, node))

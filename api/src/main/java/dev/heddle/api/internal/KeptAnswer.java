@@ -24,9 +24,9 @@ public abstract sealed class KeptAnswer {
         return SimulatedJvm.withoutEffect(() -> new Own(answer, copies));
     }
 
-    /** Keeps an answer that could not be copied to the scenario's class of the same name, for a reason. */
-    static KeptAnswer ofOtherVersion(Object answer, String reason) {
-        return new OfOtherVersion(answer, reason);
+    /** Keeps an answer that could not be copied to the scenario's class of the same name. */
+    static KeptAnswer ofOtherVersion(Object answer) {
+        return new OfOtherVersion(answer);
     }
 
     /**
@@ -36,7 +36,7 @@ public abstract sealed class KeptAnswer {
      */
     public static Object in(Reply reply) {
         KeptAnswer kept = (KeptAnswer) reply.value();
-        // An exception has no copy, and a property that takes it for an unknown answer is right.
+        // An error with an exception cannot be copied. A property treats the original as an answer of an unknown class.
         return reply.error() && kept instanceof OfOtherVersion ? kept.original : kept.as(Object.class);
     }
 
@@ -50,9 +50,9 @@ public abstract sealed class KeptAnswer {
      */
     abstract <T> T as(Class<T> type);
 
-    HookError noCopy(String problem, String reason, String remedy) {
+    HookError noCopy(String problem, String remedy) {
         return HookError.wrong("a property", "reads an answer of the class " + original.getClass().getSimpleName()
-                + ", which " + problem + " and cannot be copied (" + reason.split(";")[0] + "); " + remedy);
+                + ", which " + problem + " and cannot be copied; " + remedy);
     }
 
     private static final class Own extends KeptAnswer {
@@ -73,7 +73,7 @@ public abstract sealed class KeptAnswer {
                 return () -> copies.read(text, address -> null);
             } catch (RuntimeException e) {
                 return () -> {
-                    throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+                    throw new IllegalArgumentException(e);
                 };
             }
         }
@@ -92,17 +92,14 @@ public abstract sealed class KeptAnswer {
                 }
                 return type.cast(copy == null ? original : copy);
             } catch (IllegalArgumentException | ClassCastException e) {
-                throw noCopy("the application has changed since", e.getMessage(), "answer with an immutable copy");
+                throw noCopy("the application has changed since", "answer with an immutable copy");
             }
         }
     }
 
     private static final class OfOtherVersion extends KeptAnswer {
-        private final String reason;
-
-        OfOtherVersion(Object answer, String reason) {
+        OfOtherVersion(Object answer) {
             super(answer);
-            this.reason = reason;
         }
 
         @Override
@@ -112,7 +109,7 @@ public abstract sealed class KeptAnswer {
 
         @Override
         <T> T as(Class<T> type) {
-            throw noCopy("has another class path", reason,
+            throw noCopy("has another class path",
                     "use answers that are the same in all versions, such as strings or HTTP");
         }
     }

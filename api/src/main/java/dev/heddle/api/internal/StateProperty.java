@@ -23,6 +23,11 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
     }
 
     @Override
+    public boolean appliesToEachExecution() {
+        return true;
+    }
+
+    @Override
     public String needs() {
         return "a moment at which all nodes that it reads are up";
     }

@@ -78,7 +78,7 @@ public record Extent(
         return sum;
     }
 
-    /** Keeps one reason why each process did not come up. A reason quotes the log, so each may be different. */
+    /** Merges the reasons why a process did not come up into the first. They quote the log, so there may be many. */
     private static SortedMap<Remark, Long> withOneReason(SortedMap<Remark, Long> remarks) {
         Map<String, Remark> first = new HashMap<>();
         for (Remark remark : remarks.keySet().stream().filter(one -> one.topic() == Remark.Topic.NOT_UP).toList()) {

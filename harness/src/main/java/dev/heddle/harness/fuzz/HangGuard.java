@@ -31,8 +31,8 @@ public final class HangGuard {
     }
 
     /**
-     * Like {@link #call(Callable, LongSupplier)}, for work that replays a schedule. The steps of a schedule with a
-     * violation have ended once, so they get more time: a replay may run on a slower machine.
+     * Like {@link #call(Callable, LongSupplier)}, for work that replays a schedule. A schedule with a violation
+     * is known to terminate, so it gets ten times the limit, in case this machine is slower.
      */
     public static <T> T replaying(Schedule schedule, Callable<T> work, LongSupplier beats) {
         Watchdog.Progress steps = Watchdog.Progress.ofSteps(beats);

@@ -23,6 +23,11 @@ public interface Invariant {
         return false;
     }
 
+    /** Returns true if each execution should check this invariant, and not only those with a certain fault or event. */
+    default boolean appliesToEachExecution() {
+        return false;
+    }
+
     /** Returns the time that a liveness property may take after faults stop, or null if it has the whole fair end. */
     default Duration within() {
         return null;

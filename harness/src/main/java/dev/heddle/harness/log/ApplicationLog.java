@@ -19,7 +19,7 @@ public final class ApplicationLog {
 
     /** The words of an error on standard error, which some libraries also use for their ordinary log. */
     private static final Pattern ERROR_WORD =
-            Pattern.compile("(?i)\\b(error|fatal|failed|cannot|could not|unable|usage)\\b");
+            Pattern.compile("(?i)\\b(error|fatal|failed|usage):|\\b(failed to|cannot|could not|unable to)\\b");
 
     private static volatile Supplier<ApplicationLog> ofThread = () -> null;
 

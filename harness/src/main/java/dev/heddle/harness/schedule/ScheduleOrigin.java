@@ -14,7 +14,7 @@ public enum ScheduleOrigin {
     FOUND("found"),
     /** A person has changed the schedule, in an editor or in the debugger. */
     EDITED("edited"),
-    /** A person has written the schedule. Heddle states the origin of each file, so this is also the default. */
+    /** A person has written the schedule. This is the default, because Heddle adds the header to all its own files. */
     WRITTEN("written by hand");
 
     static final String KEY = "origin";

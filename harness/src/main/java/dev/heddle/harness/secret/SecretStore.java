@@ -41,7 +41,7 @@ public final class SecretStore {
         String restored = Secrets.NUMBERED.matcher(text).replaceAll(mask -> {
             int number = Integer.parseInt(mask.group(1));
             if (number < 1 || number > values.size()) {
-                throw new IllegalArgumentException("its commands have no secret " + mask.group() + " for '" + text
+                throw new IllegalArgumentException("unknown mask " + mask.group() + " in '" + text
                         + "'; write a value instead of the mask");
             }
             return Matcher.quoteReplacement(values.get(number - 1));

@@ -170,7 +170,7 @@ public final class Port {
         return taken;
     }
 
-    /** Reports that a node has finished handling a client's command. An answer implies that. */
+    /** Reports that a node has finished handling a client's command. Not needed if the node answers. */
     public void handledCommand(Node node) {
         if (node != null && node.up()) {
             remarks.add(HANDLED);

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  */
 public final class EmbeddedSuite {
     /** The setting that accepts unsupported tests. */
-    static final String ACCEPT = "-Dheddle.acceptUnsupported=true, or HEDDLE_ACCEPTUNSUPPORTED=true to the environment";
+    static final String ACCEPT = "-Dheddle.acceptUnsupported=true or HEDDLE_ACCEPTUNSUPPORTED=true";
     /**
      * The idle executors, by the loaders of their tests. They are kept, because loading takes longer than most tests.
      * They do not refer to their keys, so the entries go when a build tool has compiled the tests again.
@@ -70,7 +70,7 @@ public final class EmbeddedSuite {
      */
     public static List<TestVerdict> judge(
             Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
-        return withRejectedTestsRun(type, tests, simulate(type, tests, executions, settings));
+        return withAcceptedTestsRun(type, tests, simulate(type, tests, executions, settings));
     }
 
     /**
@@ -78,16 +78,16 @@ public final class EmbeddedSuite {
      *
      * @param tests the names of the tests that the build has selected; empty for all
      */
-    public static List<TestVerdict> withRejectedTestsRun(
+    public static List<TestVerdict> withAcceptedTestsRun(
             Class<?> type, List<String> tests, List<TestVerdict> verdicts) {
-        return plainly(TestClasses.of(type)).withRejectedTestsRun(verdicts, new TestSelection(type.getName(), tests));
+        return plainly(TestClasses.of(type)).withAcceptedTestsRun(verdicts, new TestSelection(type.getName(), tests));
     }
 
     private static PlainResults plainly(TestClasses classes) {
         return new PlainResults(new PlainRun(classes, TestLog::print)::run);
     }
 
-    /** Like {@link #judge}, but leaves the rejected tests as they are. */
+    /** Like {@link #judge}, but does not run accepted unsupported tests without Heddle. */
     public static List<TestVerdict> simulate(
             Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
         return simulate(Map.of(type, tests), executions, new Settings(settings).ofSingle(type),
@@ -182,7 +182,7 @@ public final class EmbeddedSuite {
      * @param reported the verdicts that the build has got
      * @param unreported the verdicts of other tests, which the setting for unsupported tests has not been applied to
      */
-    public static Optional<AssertionError> failure(
+    public static Optional<AssertionError> failureOfRun(
             List<TestVerdict> reported, List<TestVerdict> unreported, UnaryOperator<String> properties) {
         Settings settings = new Settings(properties);
         List<TestVerdict> others =

@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.loading.MethodLines;
 import dev.heddle.loading.PlainClassLoader;
@@ -32,12 +33,15 @@ final class FailureSignatures {
             // A watchdog stops a test at an arbitrary line.
             return failure.type();
         }
+        Throwable thrown = trial.progress().result(test).thrown();
+        if (thrown instanceof DataRace.DataRaceError error) {
+            return failure.type() + " on " + error.race().id();
+        }
         String testClass = trial.order().selection().className() + "$";
-        List<StackTraceElement> frames = failure.isRace() ? List.of()
-                : CauseChain.distinct(trial.progress().result(test).thrown()).stream()
-                        .flatMap(thrown -> Stream.of(thrown.getStackTrace()))
-                        .filter(frame -> failure.isAt(frame) || (frame.getClassName() + "$").startsWith(testClass))
-                        .filter(frame -> frame.getLineNumber() > 0).toList();
+        List<StackTraceElement> frames = CauseChain.distinct(thrown).stream()
+                .flatMap(cause -> Stream.of(cause.getStackTrace()))
+                .filter(frame -> failure.isAt(frame) || (frame.getClassName() + "$").startsWith(testClass))
+                .filter(frame -> frame.getLineNumber() > 0).toList();
         return failure.type() + " at " + (frames.isEmpty() ? failure.place() : frames.stream()
                 .map(frame -> locations.computeIfAbsent(frame, this::location)).distinct()
                 .collect(Collectors.joining(", ")));
@@ -45,8 +49,10 @@ final class FailureSignatures {
 
     private String location(StackTraceElement frame) {
         try (PlainClassLoader loader = new PlainClassLoader(classes.path())) {
-            return frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
-                    + frame.getMethodName() + "+" + (frame.getLineNumber() - MethodLines.first(frame, loader));
+            String method = frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
+                    + frame.getMethodName();
+            // Compilers number lambdas and anonymous classes, so that a new one renames those below it.
+            return method.replaceAll("\\$\\d+", "") + "+" + (frame.getLineNumber() - MethodLines.first(frame, loader));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

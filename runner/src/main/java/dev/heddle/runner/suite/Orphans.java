@@ -24,6 +24,6 @@ final class Orphans {
 
     static Remark remark(String test) {
         return new Remark(Remark.Topic.SOUGHT,
-                "the saved schedule of " + test + ", which does not exist (correct its target, or delete it)");
+                "a saved schedule of the missing test " + test + " (correct its target, or delete it)");
     }
 }

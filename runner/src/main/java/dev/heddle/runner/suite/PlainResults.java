@@ -110,7 +110,7 @@ final class PlainResults {
      * @param selected the tests that the build has selected. They all run if the fixture was rejected before the
      *     framework named any test.
      */
-    List<TestVerdict> withRejectedTestsRun(List<TestVerdict> verdicts, TestSelection selected) {
+    List<TestVerdict> withAcceptedTestsRun(List<TestVerdict> verdicts, TestSelection selected) {
         // The tests of a rejected fixture are rejected too, and their results include the fixture's.
         boolean hasTests = verdicts.stream().anyMatch(verdict -> isAccepted(verdict) && !isFixture(verdict));
         List<TestVerdict> tests =

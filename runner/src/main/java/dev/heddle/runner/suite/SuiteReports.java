@@ -46,7 +46,7 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
     private String orders() {
         List<Integer> counts = verdicts.stream()
                 .filter(verdict -> verdict.outcome() != Kind.SKIPPED
-                        && verdict.outcome().withoutKnowledge() != Kind.REJECTED)
+                        && verdict.outcome().ignoringAcceptance() != Kind.REJECTED)
                 .map(verdict -> verdict.executions().count()).filter(count -> count > 0).sorted().toList();
         if (counts.isEmpty()) {
             return "";

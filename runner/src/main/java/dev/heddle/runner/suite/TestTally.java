@@ -64,7 +64,9 @@ final class TestTally {
     private void addFailure(Trial trial, boolean preferred, boolean isKept) {
         String own = signatureOf.apply(trial);
         signatures.add(own);
-        if (failing == null || (listed.test(own) == isListed() ? preferred : isListed())) {
+        boolean newAfterKnown = isListed() && !listed.test(own);
+        boolean knownAfterNew = !isListed() && listed.test(own);
+        if (failing == null || newAfterKnown || preferred && !knownAfterNew) {
             failing = trial;
             signature = own;
             kept = isKept;

@@ -59,7 +59,7 @@ public record TestVerdict(
         }
 
         /** Returns the outcome that the test would have if the user had accepted nothing. */
-        public Kind withoutKnowledge() {
+        public Kind ignoringAcceptance() {
             return this == KNOWN ? FLAKY : this == ACCEPTED ? REJECTED : this == FIXED ? PASSED : this;
         }
     }
@@ -126,7 +126,7 @@ public record TestVerdict(
 
     /** Returns true if the test has passed in all its orders. */
     public boolean hasPassed() {
-        return outcome.withoutKnowledge() == Kind.PASSED;
+        return outcome.ignoringAcceptance() == Kind.PASSED;
     }
 
     /** Returns true if the verdict only follows from that of the class's fixture. */

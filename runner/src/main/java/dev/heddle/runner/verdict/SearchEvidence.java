@@ -8,6 +8,7 @@ import dev.heddle.harness.invariant.Remark.Topic;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.strategy.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The facts by which a search without a failure earns its pass.
+ * The facts that decide whether a search without a failure passes.
  *
  * @param selected the invariants that were to be checked
  */
@@ -29,7 +30,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     public record Completeness(boolean shard, Optional<String> lost) {}
 
     static final String AT_LIMIT =
-            "look for a livelock, which keeps the system from coming to rest, or raise the bound of the check";
+            "look for a livelock, which keeps the system from coming to rest, or raise withBound for linearizability";
 
     private static final String NOTHING = "the search checked nothing: ";
 
@@ -51,7 +52,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> notStarted() {
         long count = extent().count(ExecutionEnd.NOT_STARTED);
-        return when(isHalf(count),
+        return when(isAtLeastHalf(count),
                 inSome(count, "a server never accepted clients") + "; check its arguments and files");
     }
 
@@ -66,20 +67,20 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> notReady() {
         long count = extent().count(ExecutionEnd.NOT_STARTED) + extent().count(ExecutionEnd.NOT_READY);
-        return when(isHalf(count), inSome(count, "the condition of readyWhen never became true")
+        return when(isAtLeastHalf(count), inSome(count, "the condition of readyWhen never became true")
                 + "; correct it, or fix the application's start");
     }
 
     private Optional<String> onlyErrors() {
         return when(tally.answers() > 0 && extent().texts(Topic.SERVED).isEmpty(),
                 "the application served no client: all of " + Quantity.of(tally.answers(), "answer") + " were errors,"
-                        + " such as an HTTP status 500; add Property.staysAvailable to have one explained");
+                        + " such as an HTTP status 500; add Property.staysAvailable for an explanation");
     }
 
     private Optional<String> ignoredCommands() {
         return when(tally.commands() > 0 && tally.answers() == 0 && extent().texts(Topic.HANDLED).isEmpty(),
                 "the application handled none of " + Quantity.of(tally.commands(), "command") + "; check that their"
-                        + " receiver runs and takes such commands, or add Property.answersEachCommand to have one explained");
+                        + " receiver runs and takes such commands, or add Property.answersEachCommand for an explanation");
     }
 
     private Optional<String> nothingToCheck() {
@@ -88,8 +89,10 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
             return Optional.of(NOTHING + "every execution ended at an accepted find; fix that bug first");
         }
         List<Invariant> decisive = properties().isEmpty() ? selected : properties();
-        return when(isIdle() || decisive.stream().allMatch(this::wasNeverTried), NOTHING + String.join("; ", gaps())
-                + (isIdle() ? "; send commands with clientsSend, and let the executions deliver them" : ""));
+        // Without commands, a property may be about the state in which the actors start.
+        boolean idle = isIdle() && (properties().isEmpty() || target.workload() != Workload.NONE);
+        return when(idle || decisive.stream().allMatch(this::wasNeverTried), NOTHING + String.join("; ", gaps())
+                + (idle ? "; send commands with clientsSend, and let the executions deliver them" : ""));
     }
 
     private Optional<String> undecidedProperty() {
@@ -108,12 +111,33 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         long unsettled = property.within() != null && target.preferences().settleShare() >= 1
                 ? tally.executions() - Math.max(settled, decided)
                 : 0;
-        if (undecided > 0 && undecided >= decided || isHalf(unsettled)) {
+        if (undecided > 0 && undecided >= decided || isAtLeastHalf(unsettled)) {
             return Optional.of(property.id() + " is undecided in " + share(Math.max(undecided, unsettled))
                     + ", because they ended too early; " + AT_LIMIT);
         }
-        return when(decided == 0, neverChecked(property) + "; change the scenario, run more executions, or skip this"
-                + " invariant");
+        if (decided == 0) {
+            return Optional.of(
+                    neverChecked(property) + "; change the scenario, run more executions, or skip this invariant");
+        }
+        // Answers and actors of some class may be rare, as refusals are.
+        return when(isSeldomChecked(property) && soughtInVain(property).isEmpty(), seldomChecked(property)
+                + ", because it needs " + property.needs() + "; guard it with isUp, or keep those nodes running");
+    }
+
+    private boolean isSeldomChecked(Invariant invariant) {
+        return invariant.appliesToEachExecution() && !wasNeverTried(invariant)
+                && isAtLeastHalf(tally.executions() - count(Topic.CHECKED, invariant));
+    }
+
+    private String seldomChecked(Invariant invariant) {
+        return invariant.id() + " was checked in only " + share(count(Topic.CHECKED, invariant));
+    }
+
+    /** Returns a clause about actors or answers that a property has not found at some time. */
+    private Optional<String> soughtInVain(Invariant invariant) {
+        return extent().remarks().keySet().stream()
+                .filter(remark -> remark.topic() == Topic.SOUGHT && remark.subject().equals(invariant.id()))
+                .map(Remark::text).findFirst();
     }
 
     /** Returns a clause about each property and each behavior that the search never exercised. */
@@ -135,6 +159,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         }
         selected.stream().filter(invariant -> wasNeverTried(invariant) && !invariant.needs().isEmpty())
                 .map(this::neverChecked).sorted().forEach(clauses::add);
+        selected.stream().filter(this::isSeldomChecked).map(this::seldomChecked).forEach(clauses::add);
         return clauses;
     }
 
@@ -142,9 +167,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         if (invariant.isSituation()) {
             return "the situation " + invariant.id() + " never occurred";
         }
-        return extent().remarks().keySet().stream()
-                .filter(remark -> remark.topic() == Topic.SOUGHT && remark.subject().equals(invariant.id()))
-                .map(remark -> remark.text() + " (if there must be none, test the list with isEmpty())").findFirst()
+        return soughtInVain(invariant).map(clause -> clause + " (if there must be none, test the list with isEmpty())")
                 .orElse(invariant.id() + " was never checked, because it needs " + invariant.needs());
     }
 
@@ -165,7 +188,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         return extent().count(new Remark(topic, invariant.id()));
     }
 
-    private boolean isHalf(long executions) {
+    private boolean isAtLeastHalf(long executions) {
         return 2 * executions >= tally.executions();
     }
 

@@ -63,7 +63,7 @@ public record Verdict(int exit, String reason) {
 
     /** Returns the advice for an unsupported test. */
     public static String howToAccept(String setting) {
-        return "to let the run pass without unsupported tests, add " + setting;
+        return "to accept unsupported tests, use " + setting;
     }
 
     private static Verdict unless(Optional<String> missing) {

@@ -78,7 +78,7 @@ class PlainResultsTest {
         List<TestVerdict> verdicts = Stream.concat(Stream.of(verdict("simulated", Kind.PASSED)),
                 Stream.of("a", "b", "c", "d", "e[1]").map(test -> verdict(test, Kind.ACCEPTED))).toList();
         List<TestVerdict> counted = plainly(Map.of("a", Status.PASSED, "b", Status.FAILED, "c", Status.SKIPPED,
-                "e[1]", Status.PASSED, "e[2]", Status.FAILED)).withRejectedTestsRun(verdicts, ALL);
+                "e[1]", Status.PASSED, "e[2]", Status.FAILED)).withAcceptedTestsRun(verdicts, ALL);
         assertEquals(List.of(List.of("a", "b", "c", "d", "e[1]")), runs);
         assertEquals(List.of("simulated passed", "a passed", "b failed", "c skipped", "d failed", "e[1] failed"),
                 outcomes(counted));
@@ -88,7 +88,7 @@ class PlainResultsTest {
     void aFixtureThatFailsPlainlyFailsItsTests() {
         List<TestVerdict> verdicts = List.of(verdict(TestProgress.FIXTURE, Kind.ACCEPTED), verdict("a", Kind.ACCEPTED));
         PlainResults plain = plainly(Map.of(TestProgress.FIXTURE, Status.FAILED, "a", Status.PASSED));
-        assertEquals(List.of("a failed"), outcomes(plain.withRejectedTestsRun(verdicts, ALL)));
+        assertEquals(List.of("a failed"), outcomes(plain.withAcceptedTestsRun(verdicts, ALL)));
     }
 
     @Test
@@ -100,7 +100,7 @@ class PlainResultsTest {
 
     @Test
     void aFixtureThatIsRejectedBeforeItNamesItsTestsRunsOnlyTheSelectedOnes() {
-        plainly(Map.of("a", Status.PASSED)).withRejectedTestsRun(
+        plainly(Map.of("a", Status.PASSED)).withAcceptedTestsRun(
                 List.of(verdict(TestProgress.FIXTURE, Kind.ACCEPTED)), TestSelection.parse("C#a"));
 
         assertEquals(List.of(List.of("a")), runs);
@@ -124,7 +124,7 @@ class PlainResultsTest {
     void nothingRunsPlainlyIfNoTestIsAccepted() {
         List<TestVerdict> verdicts = List.of(verdict("a", Kind.PASSED), verdict("b", Kind.REJECTED));
 
-        assertEquals(verdicts, plainly(Map.of()).withRejectedTestsRun(verdicts, ALL));
+        assertEquals(verdicts, plainly(Map.of()).withAcceptedTestsRun(verdicts, ALL));
         assertEquals(List.of(), runs);
     }
 
@@ -150,7 +150,7 @@ class PlainResultsTest {
                 .get(0).details().toString();
         assertTrue(details.contains("could not be compared") && details.contains("ClassNotFoundException"), details);
         assertEquals(List.of("a accepted as unsupported"),
-                outcomes(plain.withRejectedTestsRun(List.of(verdict("a", Kind.ACCEPTED)), ALL)));
+                outcomes(plain.withAcceptedTestsRun(List.of(verdict("a", Kind.ACCEPTED)), ALL)));
 
         List<TestVerdict> slow = List.of(verdict(TestProgress.FIXTURE, Kind.FAILED), verdict("a", Kind.SKIPPED));
         assertEquals(slow,

@@ -244,7 +244,8 @@ class WholeBuildTest {
                     Order.fixed(gone, null).schedule(gone.tests().get(0))), 1);
         }
 
-        assertEquals(2, notes.stream().filter(note -> note.contains("which does not exist")).count(), notes::toString);
+        assertEquals(2, notes.stream().filter(note -> note.contains("a saved schedule of the missing test")).count(),
+                notes::toString);
     }
 
     @Test

@@ -132,7 +132,7 @@ final class MainThread {
 
     /**
      * Returns true if a failure now may happen in every execution, and so is a mistake in the scenario. After a fault
-     * that the process may have noticed, or after an execution that has passed, a failure is a violation.
+     * that the process may have noticed, or in any execution but the first, a failure is a violation.
      */
     private boolean mayAlwaysFail() {
         return host.isInFirstExecution()
@@ -154,18 +154,20 @@ final class MainThread {
      * one, it is a failed start or a violation.
      */
     void exits(int status) {
-        host.health.exited(status);
-        if (status == 0) {
-            return;
-        }
         FailedExit exit = new FailedExit(status);
-        if (isFirstStart()) {
+        if (status != 0) {
+            host.health.failed(exit.getMessage());
+        }
+        host.health.ended();
+        if (status == 0 || !port.faultFree() && !isFirstStart()) {
+            return;
+        } else if (!host.health.hasServed()) {
             rejectIfRefused(exit.getMessage(), null);
             if (mayAlwaysFail()) {
                 throw HookError.wrong(hook(), exit.getMessage() + recentOutput(port, "; "));
             }
         }
-        if (port.faultFree() && !node.isServer() && (isFirstStart() || host.health.hasServed())) {
+        if (port.faultFree()) {
             port.failed(new Failure(node.index(), node.name(), exit));
         }
     }

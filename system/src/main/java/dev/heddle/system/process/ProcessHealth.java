@@ -24,6 +24,7 @@ final class ProcessHealth {
     private final int firstClientEvent;
     private long launchedNanos;
     private boolean tookCommand;
+    private boolean fatal;
     /** The time at which the process ended without a crash or a signal, or null. */
     private Long endedNanos;
 
@@ -51,22 +52,20 @@ final class ProcessHealth {
     void logged(String error) {
         if (trouble == null) {
             String line = StableText.of(error).strip().lines().findFirst().orElse("");
-            failed("logged \"" + (line.length() > MAX_QUOTED ? line.substring(0, MAX_QUOTED) + "…" : line) + "\"");
+            record("logged \"" + (line.length() > MAX_QUOTED ? line.substring(0, MAX_QUOTED) + "…" : line) + "\"");
         }
     }
 
-    /** @param words a clause without a subject, such as "threw IOException" */
+    /** Records a failure that ends the process, as a clause without a subject, such as "threw IOException". */
     void failed(String words) {
+        fatal = true;
+        record(words);
+    }
+
+    private void record(String words) {
         if (trouble == null && !host.wasAskedToEnd()) {
             trouble = new Trouble(words, !world.faultFree(), listens());
         }
-    }
-
-    void exited(int status) {
-        if (status != 0) {
-            failed("called System.exit(" + status + ")");
-        }
-        ended();
     }
 
     void ended() {
@@ -97,15 +96,14 @@ final class ProcessHealth {
 
     /** Returns the sign of a failed start with its remedy, as a clause that begins with "it". */
     Optional<String> problem() {
-        if (hasServed() || scenario.ready != null && world.readiness().reached() && !endedByItself()) {
+        if (hasServed() || !fatal && scenario.ready != null && world.readiness().reached()) {
             return Optional.empty();
         }
         Optional<String> peer = host.process().missingPeer();
         boolean waitsForPeer = host.isStarting() && !listens() && !host.plugin.wasMember();
         if (peer.isPresent() && (trouble != null || endedByItself() || waitsForPeer)) {
             return Optional.of("it " + peer.get() + (trouble == null ? "" : ", and " + trouble.words)
-                    + "; add that peer to the scenario, as a process or a service"
-                    + (endedByItself() ? "" : ", or say with readyWhen when the application is up"));
+                    + "; add that peer to the scenario, as a process or a service" + unlessHarmless());
         }
         return endedByItself() ? problemOfEnded() : problemOfRunning();
     }
@@ -113,7 +111,8 @@ final class ProcessHealth {
     private Optional<String> problemOfEnded() {
         if (trouble != null) {
             boolean wasUp = trouble.afterFault && (trouble.listening || host.plugin.wasMember());
-            return wasUp ? Optional.empty() : Optional.of("it " + trouble.words + " and ended; fix that error");
+            return wasUp ? Optional.empty()
+                    : Optional.of("it " + trouble.words + " and ended; fix that error" + unlessHarmless());
         }
         return getsCommands() && !tookCommand
                 ? Optional.of("it ended before it took a command; keep it running, or send it no commands")
@@ -130,6 +129,10 @@ final class ProcessHealth {
         boolean observed = listens() || tookCommand || !scenario.invariants.stream().allMatch(Invariant::builtIn);
         return trouble == null || trouble.afterFault || observed ? Optional.empty() : Optional.of("it " + trouble.words
                 + " without a fault, and nothing shows that it works; fix that error, or add a client or a property");
+    }
+
+    private String unlessHarmless() {
+        return fatal ? "" : ", or state with readyWhen when the application is up";
     }
 
     private boolean getsCommands() {

@@ -30,7 +30,19 @@ final class Tills {
     private static final class Till extends AbstractActor {
         private final List<Integer> totals = new ArrayList<>();
         private final List<Integer> keys = new ArrayList<>();
+        private final boolean stops;
         private boolean busy;
+
+        Till(boolean stops) {
+            this.stops = stops;
+        }
+
+        @Override
+        public void preStart() {
+            if (stops) {
+                getContext().stop(getSelf());
+            }
+        }
 
         @Override
         public Receive createReceive() {
@@ -54,8 +66,8 @@ final class Tills {
         }
     }
 
-    private final NodeSpec<Till> till = node("till", n -> new Till());
-    private final NodeSpec<Till> high = node("high", n -> new Till());
+    private final NodeSpec<Till> till = node("till", n -> new Till(false));
+    private final NodeSpec<Till> high = node("high", n -> new Till(false));
 
     private Scenario sending(String command) {
         return Scenario.of(till).clientsSend(till, rng -> command).always("sane", s -> s.isUp(till) || !s.isUp(till));
@@ -105,6 +117,11 @@ final class Tills {
 
     Scenario withoutAnswers() {
         return sending("ignored");
+    }
+
+    Scenario seldomUp() {
+        NodeSpec<Till> rare = node("rare", n -> new Till(Math.random() < 0.8));
+        return Scenario.of(till, rare).clientsSend(till, rng -> "pay").always("rare-rests", s -> !s.of(rare).busy);
     }
 
     Scenario livelock() {

@@ -31,7 +31,7 @@ class EarnedPassTest {
             terminatesItsSystem       | 2 | it logged "the key is missing" and ended
             givesUpSilently           | 2 | app did not come up in 5 of 5 executions: it looked up the host db
             retriesForEver            | 2 | it looked up the host db
-            exitsOnAnotherThread      | 2 | System.exit(3)
+            exitsOnAnotherThread      | 2 | the start of app called System.exit(3)
             printsItsError            | 2 | no space
             lingers                   | 2 | it logged "cannot bind" without a fault
             oneOfTwoFails             | 2 | worker did not come up
@@ -73,6 +73,7 @@ class EarnedPassTest {
             unhandled             |  2 | the application handled none of
             blocked               |  2 | the application handled none of
             withoutAnswers        |  0 | no violation
+            seldomUp              |  2 | rare-rests was checked in only
             livelock              |  2 | rests is undecided in
             needsACrash           |  2 | state-survives-restart was never checked
             rareSituation         |  0 | the situation busy never occurred

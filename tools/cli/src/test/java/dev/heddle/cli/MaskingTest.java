@@ -37,7 +37,7 @@ class MaskingTest {
                 Files.readString(Path.of(schedule)).replaceAll("\"MASKED_\\w+", "\"MASKED_9"));
         CliRun refused = CliRun.withTestClasses("replay", other.toString());
         assertEquals(ExitCode.USAGE, refused.exit(), refused.toString());
-        assertTrue(refused.toString().contains("have no secret MASKED_9"), refused.toString());
+        assertTrue(refused.toString().contains("unknown mask MASKED_9"), refused.toString());
     }
 
     @Test

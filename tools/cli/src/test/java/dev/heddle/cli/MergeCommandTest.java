@@ -111,7 +111,7 @@ class MergeCommandTest {
         Files.writeString(file,
                 new PartFile(part.part(), part.arguments(), part.settings(), List.of(3L), part.tally()).text());
 
-        assertRefused("execution 3 has failed in its part, but not here");
+        assertRefused("execution 3 failed in its part, but passed in merge");
     }
 
     /** Runs the only part of a campaign, and returns its file. */

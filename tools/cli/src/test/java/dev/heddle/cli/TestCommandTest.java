@@ -100,7 +100,7 @@ class TestCommandTest {
     void anUnsupportedTestFailsTheRunUnlessItIsAccepted() throws IOException {
         CliRun refused = test("PartlyUnsupported", "--executions", "1");
         assertEquals(ExitCode.REJECTED, refused.exit(), refused.toString());
-        assertTrue(refused.err().contains("add --accept-unsupported"), refused.toString());
+        assertTrue(refused.err().contains("use --accept-unsupported"), refused.toString());
         assertTrue(Files.readString(out.resolve("summary.md")).contains("**no pass**: 1 test is unsupported"));
         assertEquals(ExitCode.OK,
                 CliRun.toy("merge", out.toString(), "--out", out.toString(), "--accept-unsupported").exit());

@@ -132,7 +132,7 @@ final class Handshake implements MemberSocketInterceptor {
             mac.update(ofVerifier);
             return mac.doFinal(address);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("each JDK has " + ALGORITHM, e);
+            throw new IllegalStateException(ALGORITHM + " is not available", e);
         }
     }
 }

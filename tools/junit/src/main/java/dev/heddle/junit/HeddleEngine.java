@@ -146,7 +146,8 @@ public final class HeddleEngine implements TestEngine {
                 .map(test -> TestVerdict.withoutClass(test.getDisplayName())).toList();
         UNCLAIMED.clear();
         return EmbeddedSuite
-                .failure(classes.stream().flatMap(type -> type.join().stream()).toList(), unclaimed, settings(request))
+                .failureOfRun(classes.stream().flatMap(type -> type.join().stream()).toList(), unclaimed,
+                        settings(request))
                 .map(TestExecutionResult::failed).orElse(TestExecutionResult.successful());
     }
 

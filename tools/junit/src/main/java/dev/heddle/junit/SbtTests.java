@@ -102,7 +102,7 @@ public final class SbtTests implements Framework {
             // sbt reports the error of a class, unless the end of the run throws another.
             if (!results.isEmpty() && results.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
                 EmbeddedSuite
-                        .failure(results.stream().flatMap(type -> type.join().stream()).toList(), List.of(),
+                        .failureOfRun(results.stream().flatMap(type -> type.join().stream()).toList(), List.of(),
                                 this::setting)
                         .ifPresent(failure -> {
                             throw new IllegalStateException(failure.getMessage());

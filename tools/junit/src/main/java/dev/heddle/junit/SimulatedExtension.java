@@ -61,7 +61,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
                 .toList();
         Class<?> outer = type;
         TestVerdict worst = once(List.of(outer, test), context,
-                () -> EmbeddedSuite.withRejectedTestsRun(outer, List.of(test), own)).stream()
+                () -> EmbeddedSuite.withAcceptedTestsRun(outer, List.of(test), own)).stream()
                 .min(Comparator.comparing(TestVerdict::outcome))
                 .orElseThrow(() -> new TestAbortedException("the schedule that is replayed belongs to another test"));
         if (worst.failsBuild()) {

@@ -39,6 +39,11 @@ public final class Translation {
         return value instanceof String ? value : scenario.readObject(program.write(value), client);
     }
 
+    /** Returns true if the scenario has a class with the name of an object's class. */
+    public boolean isKnownToScenario(Object object) {
+        return ClassNames.load(object.getClass().getName(), scenarioLoader) != null;
+    }
+
     /** Returns true if the scenario has a different class with the name of an object's class. */
     public boolean hasOtherClassFor(Object object) {
         Class<?> own = ClassNames.load(object.getClass().getName(), scenarioLoader);

@@ -65,8 +65,9 @@ final class MergedParts implements Distribution {
                 .mapToObj(number -> number + "/" + of).collect(Collectors.joining(", "));
         String what = "the results of " + missing + " are missing or incomplete";
         if (!finds.isEmpty()) {
-            lost = Optional.of("execution " + finds.get(0) + " has failed in its part, but not here; see the output of"
-                    + " that part, and look for nondeterminism with 'audit'");
+            lost = Optional
+                    .of("execution " + finds.get(0) + " failed in its part, but passed in merge; see the output of"
+                            + " that part, and look for nondeterminism with 'audit'");
         } else if (!missing.isEmpty()) {
             lost = Optional.of(what + ", and the others found nothing; run 'fuzz' with --share for each of them");
         }
