@@ -13,6 +13,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
 /** Properties that read answers, commands with their own receivers, and properties that are not decided. */
@@ -29,7 +30,19 @@ final class Tills {
     private static final class Till extends AbstractActor {
         private final List<Integer> totals = new ArrayList<>();
         private final List<Integer> keys = new ArrayList<>();
+        private final boolean stops;
         private boolean busy;
+
+        Till(boolean stops) {
+            this.stops = stops;
+        }
+
+        @Override
+        public void preStart() {
+            if (stops) {
+                getContext().stop(getSelf());
+            }
+        }
 
         @Override
         public Receive createReceive() {
@@ -42,7 +55,8 @@ final class Tills {
                         busy = true;
                         getSelf().forward(loop, getContext());
                     })
-                    .matchAny(other -> {})
+                    .matchEquals("ignored", ignored -> {})
+                    .matchEquals("wait", wait -> new CountDownLatch(1).await())
                     .build();
         }
 
@@ -52,8 +66,8 @@ final class Tills {
         }
     }
 
-    private final NodeSpec<Till> till = node("till", n -> new Till());
-    private final NodeSpec<Till> high = node("high", n -> new Till());
+    private final NodeSpec<Till> till = node("till", n -> new Till(false));
+    private final NodeSpec<Till> high = node("high", n -> new Till(false));
 
     private Scenario sending(String command) {
         return Scenario.of(till).clientsSend(till, rng -> command).always("sane", s -> s.isUp(till) || !s.isUp(till));
@@ -91,6 +105,23 @@ final class Tills {
 
     Scenario absenceWithoutAnswers() {
         return sending("ignored").always("no-refusal", s -> s.answers(Refusal.class).isEmpty());
+    }
+
+    Scenario unhandled() {
+        return sending("unknown");
+    }
+
+    Scenario blocked() {
+        return sending("wait");
+    }
+
+    Scenario withoutAnswers() {
+        return sending("ignored");
+    }
+
+    Scenario seldomUp() {
+        NodeSpec<Till> rare = node("rare", n -> new Till(Math.random() < 0.8));
+        return Scenario.of(till, rare).clientsSend(till, rng -> "pay").always("rare-rests", s -> !s.of(rare).busy);
     }
 
     Scenario livelock() {
