@@ -1,5 +1,6 @@
 package dev.heddle.frameworks;
 
+import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
@@ -20,6 +21,7 @@ import org.testng.ITestContext;
 import org.testng.ITestNGListener;
 import org.testng.ITestNGMethod;
 import org.testng.ITestResult;
+import org.testng.SkipException;
 import org.testng.TestListenerAdapter;
 import org.testng.TestNG;
 import org.testng.annotations.Factory;
@@ -163,8 +165,20 @@ final class TestNg implements TestFramework {
                 // Only the last attempt counts, so the next attempt gets the number of this one.
                 repetitions.computeIfPresent(row(result), (row, count) -> count - 1);
             } else {
-                progress.finished(name(result), Status.SKIPPED, result.getThrowable());
+                progress.finished(name(result), hasBrokenProvider(result) ? Status.FAILED : Status.SKIPPED,
+                        result.getThrowable());
             }
+        }
+
+        /**
+         * Returns true if a test was skipped because its data provider threw. A skip for a failed dependency has a
+         * plain {@code Throwable}.
+         */
+        private static boolean hasBrokenProvider(ITestResult result) {
+            Throwable thrown = result.getThrowable();
+            return thrown != null && thrown.getClass() != Throwable.class && result.getParameters().length == 0
+                    && result.getMethod().getConstructorOrMethod().getParameterTypes().length > 0
+                    && !CauseChain.anyMatch(thrown, SkipException.class::isInstance);
         }
 
         @Override

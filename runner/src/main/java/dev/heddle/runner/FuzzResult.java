@@ -81,7 +81,7 @@ public record FuzzResult(
             lines.addAll(caveats().ofFind());
         }
         campaign.tally().extent().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
-                + Quantity.of(count, "execution") + " (a search or a fair end reached its limit)"));
+                + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));
         return lines;
     }
 

@@ -92,6 +92,24 @@ class TestNgTest {
         }
     }
 
+    public static class BrokenProviders {
+        @DataProvider
+        public Object[][] missing() {
+            throw new IllegalStateException("no file");
+        }
+
+        @DataProvider
+        public Object[][] notToday() {
+            throw new SkipException("not today");
+        }
+
+        @org.testng.annotations.Test(dataProvider = "missing")
+        public void fails(int value) {}
+
+        @org.testng.annotations.Test(dataProvider = "notToday")
+        public void skips(int value) {}
+    }
+
     public static class Instances {
         @Factory
         public static Object[] create() {
@@ -143,6 +161,11 @@ class TestNgTest {
     @Test
     void anInvocationHasTheNumberOfItsRow() {
         assertEquals("each[2] FAILED, each[3] PASSED", run(SomeRows.class));
+    }
+
+    @Test
+    void aDataProviderThatThrowsFailsItsTest() {
+        assertEquals("fails FAILED, skips SKIPPED", run(BrokenProviders.class).replaceAll("\\[\\d+]", ""));
     }
 
     @Test

@@ -46,6 +46,9 @@ public final class ReadStates implements States {
     private Subjects subjects;
     /** The property's own text for its violation, or null. */
     private String detail;
+    /** True if the evaluation has stopped at an actor that waits in a handler. */
+    boolean metHandler;
+
     /** False if the property has said that it had nothing to check. */
     boolean tested = true;
 
@@ -71,6 +74,7 @@ public final class ReadStates implements States {
 
     private void requireBetweenHandlers(int node, Object state) {
         if (betweenHandlers && cluster.isInHandler(node, state)) {
+            metHandler = true;
             throw new NodeDownException(nodes.get(node));
         }
     }

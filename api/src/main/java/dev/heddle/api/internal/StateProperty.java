@@ -36,6 +36,10 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
         private final Predicate<States> holds = property.get();
         private final Subjects subjects = new Subjects(id);
         private boolean judged;
+        private long steps;
+
+        /** The number of the latest steps after which an actor that the property reads was in a handler. */
+        private long blockedSteps;
 
         @Override
         public Violation afterStep(Cluster cluster, int acted) {
@@ -44,13 +48,21 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
             }
             ReadStates states =
                     new ReadStates(cluster, scenario).noting(subjects).onlyBetweenHandlers();
+            steps++;
             try {
                 boolean healthy = states.satisfies(holds);
+                blockedSteps = 0;
                 judged |= states.tested;
                 return healthy ? null : states.violation(id);
             } catch (ReadStates.NodeDownException | LockedStateException unread) {
+                blockedSteps = states.metHandler ? blockedSteps + 1 : 0;
                 return null;
             }
+        }
+
+        @Override
+        public boolean gaveUp() {
+            return 2 * blockedSteps > steps;
         }
 
         @Override

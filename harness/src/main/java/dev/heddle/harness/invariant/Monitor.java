@@ -57,7 +57,7 @@ public interface Monitor {
         return true;
     }
 
-    /** Returns true if the monitor has given up on the execution, because it reached its search limit. */
+    /** Returns true if the monitor has given up on the execution, for example at its search limit. */
     default boolean gaveUp() {
         return false;
     }

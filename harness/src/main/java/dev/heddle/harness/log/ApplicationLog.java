@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The lines that the application logs and prints in a step. They are kept only while an execution is recorded. */
@@ -13,11 +14,10 @@ public final class ApplicationLog {
     private static final int MAX_LINES = 1_000;
     private static final int MAX_TEXT = 10_000;
     private static final int MAX_RECENT = 2_000;
-    /** The level of an error in the output of a logging library, or the class of an exception. */
-    private static final Pattern ERROR_MARK =
-            Pattern.compile("\\b(ERROR|SEVERE|FATAL)\\b|\\w\\.[A-Z]\\w*(Exception|Error)\\b");
+    private static final Pattern LEVEL =
+            Pattern.compile("\\b(?:(?<error>ERROR|SEVERE|FATAL)|WARN|WARNING|INFO|DEBUG)\\b");
+    private static final Pattern EXCEPTION = Pattern.compile("\\w\\.[A-Z]\\w*(Exception|Error)\\b");
 
-    /** The words of an error on standard error, which some libraries also use for their ordinary log. */
     private static final Pattern ERROR_WORD =
             Pattern.compile("(?i)\\b(error|fatal|failed|usage):|\\b(failed to|cannot|could not|unable to)\\b");
 
@@ -115,10 +115,17 @@ public final class ApplicationLog {
     /** Takes text that the application has written to a standard stream, whose level is OUT or ERR. */
     void printed(String level, String text) {
         remember(text);
-        if (ERROR_MARK.matcher(text).find() || level.equals("ERR") && ERROR_WORD.matcher(text).find()) {
+        if (isError(level, text)) {
             onError.accept(text);
         }
         print(level, text);
+    }
+
+    /** Goes by the level that a logging library has printed, and else by the words. */
+    private static boolean isError(String stream, String text) {
+        Matcher level = LEVEL.matcher(text);
+        return level.find() ? level.group("error") != null
+                : EXCEPTION.matcher(text).find() || stream.equals("ERR") && ERROR_WORD.matcher(text).find();
     }
 
     /** Adds printed text, line by line. Breaks a line that grows too long. */

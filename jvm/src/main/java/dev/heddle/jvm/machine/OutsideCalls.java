@@ -128,7 +128,7 @@ public final class OutsideCalls {
         } else if (Instructions.isSimulated()) {
             throw Carrier.refusal("tried to end the JVM", thread == null
                     ? SAME_PROCESS
-                    : "stop the node's actor with getContext().stop(getSelf())");
+                    : "replace that call in a test; in an actor, use getContext().stop(getSelf())");
         }
     }
 

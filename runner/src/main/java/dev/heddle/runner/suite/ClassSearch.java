@@ -48,6 +48,9 @@ final class ClassSearch {
     private final Map<String, Trial> retired = new LinkedHashMap<>();
     /** The tests that run only in the fixed order, because nothing runs beside them and time is limited. */
     private final Set<String> sequential = new HashSet<>();
+    /** The tests that were planned in an execution that has ended normally. */
+    private final Set<String> offered = new HashSet<>();
+
     /** The retired tests that have had their chance to pass quickly. */
     private final Set<String> retried = new HashSet<>();
     /** The trials that have ended before one with a lower number. Results are counted in the order of the numbers. */
@@ -162,7 +165,9 @@ final class ClassSearch {
     /** Returns the results so far by the names of the tests. A test that never ran has an empty tally. */
     synchronized Map<String, TestTally> tallies(TestExecutor own) {
         executor = own;
-        known.stream().filter(test -> !covers(tallies.keySet(), test)).forEach(this::tally);
+        // A framework reports nothing for a test without rows. Any other test without a result was lost.
+        known.stream().filter(test -> !covers(tallies.keySet(), test))
+                .forEach(test -> tally(test).skipped = offered.contains(test));
         retired.forEach(this::rejectOtherInvocations);
         retired.keySet().stream().filter(retried::add).forEach(this::lookForQuickPass);
         boolean outOfTime = options.plan().isTimed() && options.plan().executions() > 1 && orders == 1
@@ -257,6 +262,7 @@ final class ClassSearch {
             }
             known.addAll(progress.planned().isEmpty() ? trial.tests() : progress.planned());
             known.remove(TestProgress.FIXTURE);
+            offered.addAll(trial.passed(TestProgress.FIXTURE) ? progress.planned() : List.of());
             count(trial, number, counted);
             List<String> obstacles = obstacles(trial);
             again = leftOut.addAll(obstacles) && !obstacles.contains(TestProgress.FIXTURE)

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  * @param suite a number that all parts of the same module have in common, or 0 if it is unknown
  */
 public record SuiteResults(int suite, Share share, List<TestVerdict> verdicts) {
-
     /** Creates the results of a JVM that does not know the classes of the other parts. */
     SuiteResults(Share share, List<TestVerdict> verdicts) {
         this(0, share, verdicts);
@@ -81,7 +80,7 @@ public record SuiteResults(int suite, Share share, List<TestVerdict> verdicts) {
                 Share needed = new Share(number, part.share.of());
                 if (parts.stream().noneMatch(other -> other.suite == part.suite && other.share.equals(needed))) {
                     throw new UsageException("a result of part " + number + " of " + part.share.of()
-                            + " is missing; run that part, and name its folder too");
+                            + " is missing; run that part with the same tests, and name its folder too");
                 }
             }
         }

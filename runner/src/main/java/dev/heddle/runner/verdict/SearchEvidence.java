@@ -29,7 +29,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
      */
     public record Completeness(boolean shard, Optional<String> lost) {}
 
-    static final String AT_LIMIT =
+    private static final String AT_LIMIT =
             "look for a livelock, which keeps the system from coming to rest, or raise withBound for linearizability";
 
     private static final String NOTHING = "the search checked nothing: ";
@@ -80,7 +80,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     private Optional<String> ignoredCommands() {
         return when(tally.commands() > 0 && tally.answers() == 0 && extent().texts(Topic.HANDLED).isEmpty(),
                 "the application handled none of " + Quantity.of(tally.commands(), "command") + "; check that their"
-                        + " receiver runs and takes such commands, or add Property.answersEachCommand for an explanation");
+                        + " receiver runs and takes them, or add Property.answersEachCommand for an explanation");
     }
 
     private Optional<String> nothingToCheck() {
@@ -113,7 +113,9 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 : 0;
         if (undecided > 0 && undecided >= decided || isAtLeastHalf(unsettled)) {
             return Optional.of(property.id() + " is undecided in " + share(Math.max(undecided, unsettled))
-                    + ", because they ended too early; " + AT_LIMIT);
+                    + (property.appliesToEachExecution()
+                            ? ", because an actor that it reads was in a handler most of the time; end that wait"
+                            : ", because they reached a limit; " + AT_LIMIT));
         }
         if (decided == 0) {
             return Optional.of(

@@ -41,7 +41,7 @@ public record Verdict(int exit, String reason) {
                 remarks.stream().filter(remark -> !anyUp && remark.topic() == Remark.Topic.NOT_UP).sorted()
                         .map(remark -> remark.subject() + " did not come up: " + remark.text()).findFirst();
         return unless(notUp.or(() -> Remark.Topic.UNDECIDED.textsIn(remarks).stream().findFirst()
-                .map(id -> id + " is undecided, because a limit was reached; " + SearchEvidence.AT_LIMIT)));
+                .map(id -> id + " is undecided; look for a livelock, or for a handler that hangs")));
     }
 
     /**

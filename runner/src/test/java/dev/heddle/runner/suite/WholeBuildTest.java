@@ -199,6 +199,11 @@ class WholeBuildTest {
     }
 
     @Test
+    void aTestWithoutRowsIsSkipped() {
+        assertEquals(Kind.SKIPPED, run("WithoutRows", UNTIMED).get("nothing").outcome());
+    }
+
+    @Test
     void aBrokenFixtureIsOneError() {
         Collection<TestVerdict> verdicts = run("BrokenFixture", UNTIMED).values();
 
@@ -324,7 +329,7 @@ class WholeBuildTest {
         Path second = new SuiteResults(new Share(2, 2), List.of()).write(folder);
 
         assertEquals(List.of(flaky), SuiteResults.merge(List.of(first, first, second), true));
-        assertEquals("a result of part 2 of 2 is missing; run that part, and name its folder too",
+        assertEquals("a result of part 2 of 2 is missing; run that part with the same tests, and name its folder too",
                 assertThrows(UsageException.class, () -> SuiteResults.merge(List.of(first), true)).getMessage());
     }
 

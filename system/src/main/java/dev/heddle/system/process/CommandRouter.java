@@ -54,6 +54,7 @@ final class CommandRouter {
         if (open) {
             process.run(command.arrived().to(), () -> send(command, true));
         } else {
+            host.health.turnedAwayCommand();
             waiting.add(command);
         }
     }
@@ -118,6 +119,7 @@ final class CommandRouter {
                     + process.node().name() + " has none after a minute; correct the command, or send it to other"
                     + " nodes (an HTTP request has a path that begins with a slash)");
         }
+        host.health.turnedAwayCommand();
         host.later("connection", RETRY_NANOS, () -> process.run(command.arrived().to(), () -> send(command, false)));
     }
 }

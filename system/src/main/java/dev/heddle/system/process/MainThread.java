@@ -153,8 +153,8 @@ final class MainThread {
      * Called when the application calls {@link System#exit}. After a fault, an error status is a way to recover. Before
      * one, it is a failed start or a violation.
      */
-    void exits(int status) {
-        FailedExit exit = new FailedExit(status);
+    void exits(int status, boolean orderly) {
+        FailedExit exit = new FailedExit(status, orderly);
         if (status != 0) {
             host.health.failed(exit.getMessage());
         }
@@ -163,7 +163,7 @@ final class MainThread {
             return;
         } else if (!host.health.hasServed()) {
             rejectIfRefused(exit.getMessage(), null);
-            if (mayAlwaysFail()) {
+            if (mayAlwaysFail() && (isStarting() || host.serverPorts().isEmpty())) {
                 throw HookError.wrong(hook(), exit.getMessage() + recentOutput(port, "; "));
             }
         }

@@ -24,6 +24,7 @@ final class ProcessHealth {
     private final int firstClientEvent;
     private long launchedNanos;
     private boolean tookCommand;
+    private boolean turnedAwayCommand;
     private boolean fatal;
     /** The time at which the process ended without a crash or a signal, or null. */
     private Long endedNanos;
@@ -47,6 +48,10 @@ final class ProcessHealth {
 
     void tookCommand() {
         tookCommand = true;
+    }
+
+    void turnedAwayCommand() {
+        turnedAwayCommand = true;
     }
 
     void logged(String error) {
@@ -82,6 +87,11 @@ final class ProcessHealth {
     /** Returns true if more time cannot change the evidence. */
     boolean isComplete() {
         return endedByItself() || hasServed() || host.process().node().up() && world.time().next() == null;
+    }
+
+    /** Returns true if the process has to take commands, and has not shown that it can. */
+    boolean isUnproven() {
+        return getsCommands() && !tookCommand && !listens() && !endedByItself() && !hasServed();
     }
 
     private boolean endedByItself() {
@@ -120,7 +130,10 @@ final class ProcessHealth {
     }
 
     private Optional<String> problemOfRunning() {
-        if (host.plugin.wasMember()) {
+        if (turnedAwayCommand && isUnproven()) {
+            return Optional
+                    .of("it opened no port and started no actor for its commands; see where its main method waits");
+        } else if (host.plugin.wasMember()) {
             return Optional.empty();
         } else if (ageNanos() > JOIN_NANOS && !host.plugin.hasJoined()) {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)

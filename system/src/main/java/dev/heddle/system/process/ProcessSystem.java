@@ -80,7 +80,7 @@ public final class ProcessSystem extends ScenarioSystem {
         node.handle(host);
         upgrades.started(node);
         process.onExit((status, orderly) -> {
-            main.exits(status);
+            main.exits(status, orderly);
             if (orderly) {
                 host.shutDown();
                 process.shutdownHooks().blockExiting(SimulatedThread.current());

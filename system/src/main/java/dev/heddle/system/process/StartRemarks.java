@@ -15,8 +15,8 @@ final class StartRemarks {
     /** The processes so far, by the name of their node and version. */
     private final Map<String, List<Life>> lives = new TreeMap<>();
 
-    /** @param complete see {@link ProcessHealth#isComplete} */
-    private record Life(long nanos, boolean complete, Optional<String> problem) {}
+    /** The final state of a {@link ProcessHealth}. */
+    private record Life(long nanos, boolean complete, boolean unproven, Optional<String> problem) {}
 
     /** Records a process that crashes now, or that runs at the end of the execution. */
     void add(ProcessHost host) {
@@ -26,27 +26,28 @@ final class StartRemarks {
                     + (host.version == AppVersion.ONLY ? "" : " in " + host.version.words()), any -> new ArrayList<>());
             ProcessHealth health = host.health;
             if (host.launched) {
-                ofNode.add(new Life(health.ageNanos(), health.isComplete(), health.problem()));
+                ofNode.add(new Life(health.ageNanos(), health.isComplete(), health.isUnproven(), health.problem()));
             }
         }
     }
 
     void reportTo(Port port) {
-        lives.forEach((name, ofNode) -> port.remark(problem(ofNode)
-                .map(problem -> new Remark(Remark.Topic.NOT_UP, name, problem))
-                .orElseGet(() -> new Remark(Remark.Topic.CAME_UP, name, ""))));
+        lives.forEach((name, ofNode) -> remark(name, ofNode).ifPresent(port::remark));
     }
 
-    /** Returns the first problem, unless a process has come up. A younger process may still fail like an older one. */
-    private static Optional<String> problem(List<Life> lives) {
-        if (lives.isEmpty()) {
-            return Optional.of("the execution ended before its main method began; make executions longer");
-        }
+    /** Returns empty if no process has come up, and none has a problem. */
+    private static Optional<Remark> remark(String name, List<Life> lives) {
         List<Life> failed = lives.stream().filter(life -> life.problem.isPresent()).toList();
         long longestNanos = failed.stream().mapToLong(Life::nanos).max().orElse(-1);
-        return lives.stream().anyMatch(life -> life.problem.isEmpty() && (life.complete || life.nanos > longestNanos))
-                ? Optional.empty()
-                : failed.get(0).problem;
+        // A young process may still fail like an older one.
+        if (lives.stream().anyMatch(
+                life -> life.problem.isEmpty() && !life.unproven && (life.complete || life.nanos > longestNanos))) {
+            return Optional.of(new Remark(Remark.Topic.CAME_UP, name, ""));
+        }
+        Optional<String> problem = lives.isEmpty()
+                ? Optional.of("the execution ended before its main method began; make executions longer")
+                : failed.stream().findFirst().flatMap(Life::problem);
+        return problem.map(clause -> new Remark(Remark.Topic.NOT_UP, name, clause));
     }
 
     void clear() {

@@ -92,6 +92,16 @@ final class Starts {
                 Scenario.process("worker", arguments -> reachesDatabase()));
     }
 
+    Scenario oneOfTwoHangs() {
+        return Scenario.processes(Scenario.process("web", arguments -> serve("200 OK")),
+                Scenario.process("hung", arguments -> Thread.sleep(Long.MAX_VALUE)))
+                .clientsSend(rng -> "GET /").runsFor(Duration.ofSeconds(20));
+    }
+
+    Scenario warnsOfARetry() {
+        return of(() -> System.getLogger("app").log(System.Logger.Level.WARNING, "retrying", new IOException()));
+    }
+
     Scenario neverJoins() {
         return of(() -> ActorSystem.create("app", ConfigFactory.parseString("""
                 akka.actor.provider = cluster

@@ -56,7 +56,10 @@ final class Tills {
                         getSelf().forward(loop, getContext());
                     })
                     .matchEquals("ignored", ignored -> {})
-                    .matchEquals("wait", wait -> new CountDownLatch(1).await())
+                    .matchEquals("wait", wait -> {
+                        busy = true;
+                        new CountDownLatch(1).await();
+                    })
                     .build();
         }
 
@@ -122,6 +125,11 @@ final class Tills {
     Scenario seldomUp() {
         NodeSpec<Till> rare = node("rare", n -> new Till(Math.random() < 0.8));
         return Scenario.of(till, rare).clientsSend(till, rng -> "pay").always("rare-rests", s -> !s.of(rare).busy);
+    }
+
+    Scenario hangsAfterTheDamage() {
+        return Scenario.of(till, high).clientsSend(till, rng -> "pay").clientsSend(high, rng -> "wait")
+                .never("busy", s -> s.of(high).busy);
     }
 
     Scenario livelock() {

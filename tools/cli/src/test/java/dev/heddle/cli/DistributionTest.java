@@ -117,6 +117,7 @@ class DistributionTest {
                 settle 1s
                 """);
         CliRun run = distribution("replay", schedule.toString(), "--classpath", "target/test-classes");
-        assertTrue(run.out().contains("undecided because a limit was reached: no-progress"), run.toString());
+        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertTrue(run.out().contains("no-progress is undecided"), run.toString());
     }
 }

@@ -38,6 +38,8 @@ class EarnedPassTest {
             servesOnlyErrors          | 2 | the application served no client
             acceptsButNeverAnswers    | 2 | the application handled none of
             exitsAfterItsWork         | 0 | no violation
+            oneOfTwoHangs             | 2 | hung did not come up
+            warnsOfARetry             | 0 | no violation
             alwaysThrows              | 2 | the start of app threw
             servesDespiteAMissingPeer | 0 | no violation
             isReadyDespiteAnError     | 0 | no violation
@@ -74,6 +76,7 @@ class EarnedPassTest {
             blocked               |  2 | the application handled none of
             withoutAnswers        |  0 | no violation
             seldomUp              |  2 | rare-rests was checked in only
+            hangsAfterTheDamage   |  2 | was in a handler most of the time
             livelock              |  2 | rests is undecided in
             needsACrash           |  2 | state-survives-restart was never checked
             rareSituation         |  0 | the situation busy never occurred

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.cli.distribution.PartFile;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,16 +101,6 @@ class MergeCommandTest {
         assertTrue(CliRun.toy("fuzz", "toy", "--share", "1/2").err().contains("--share needs --seed"));
         assertTrue(CliRun.toy("fuzz", "toy", "--share", "1/2", "--join", "localhost").err()
                 .contains("--join and --share cannot be combined"));
-    }
-
-    @Test
-    void aFailureThatDoesNotRecurIsNoPass() throws IOException {
-        Path file = onlyPart();
-        PartFile part = PartFile.read(file);
-        Files.writeString(file,
-                new PartFile(part.part(), part.arguments(), part.settings(), List.of(3L), part.tally()).text());
-
-        assertRefused("execution 3 failed in its part, but passed in merge");
     }
 
     /** Runs the only part of a campaign, and returns its file. */

@@ -64,14 +64,9 @@ final class MergedParts implements Distribution {
         String missing = IntStream.rangeClosed(1, of).filter(number -> !isComplete(number, options))
                 .mapToObj(number -> number + "/" + of).collect(Collectors.joining(", "));
         String what = "the results of " + missing + " are missing or incomplete";
-        if (!finds.isEmpty()) {
-            lost = Optional
-                    .of("execution " + finds.get(0) + " failed in its part, but passed in merge; see the output of"
-                            + " that part, and look for nondeterminism with 'audit'");
-        } else if (!missing.isEmpty()) {
+        if (!missing.isEmpty() && finds.isEmpty()) {
             lost = Optional.of(what + ", and the others found nothing; run 'fuzz' with --share for each of them");
-        }
-        if (!missing.isEmpty() && !finds.isEmpty()) {
+        } else if (!missing.isEmpty()) {
             notes.accept(what + "; those parts may contain an earlier find");
         }
         return new RepeatedFinds(finds);

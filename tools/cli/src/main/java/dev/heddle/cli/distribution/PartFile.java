@@ -44,7 +44,7 @@ public record PartFile(Part part, List<String> arguments, CampaignSettings setti
         return "part-" + part.number() + "-of-" + part.of() + ".txt";
     }
 
-    public String text() {
+    String text() {
         List<String> lines = new ArrayList<>();
         lines.add("part\t" + part.number() + "\t" + part.of());
         arguments.forEach(argument -> lines.add("argument\t" + argument));
