@@ -57,7 +57,8 @@ check_maven_reports() {
     mkdir -p $reports target/heddle/test{,-2,-summary}
     touch $reports/{TEST-{Shop,heddle.replay}.xml,{Shop,heddle.replay}.md} target/heddle/test{,-2,-summary}/summary.md
     expect 1 "mvn -B -ntp $goal:test $broken" 'Too small maximum heap'
-    expect 1 "mvn -B -ntp $goal:replay $goal:fuzz -Dheddle.scenarios=Shop $broken" 'Too small maximum heap'
+    expect 1 "mvn -B -ntp $goal:replay -Dheddle.schedules=a.schedule $broken" 'Too small maximum heap'
+    expect 1 "mvn -B -ntp $goal:fuzz -Dheddle.scenarios=Shop $broken" 'Too small maximum heap'
     expect 1 "find $reports target/heddle -type f | grep ."
 }
 
@@ -81,7 +82,7 @@ check_gradle_guide() {
     expect 1 "HEDDLE_SEED=x $once" 'heddle.seed must be a number'
     expect 1 "$once -Pjunit=4.11" 'Unsupported version of junit'
     expect 1 'gradle :vintage:heddleTest -Dheddle.executons=1' 'did you mean -Dheddle.executions'
-    expect 1 'gradle :vintage:heddleTest --tests VisitsTest.unknown' 'No tests found'
+    expect 1 'gradle :vintage:heddleTest --tests VisitsTest.unknown' 'no test was checked'
     expect 0 "gradle :jupiter:test --tests '*.hasTheSettings'"
 }
 
