@@ -453,6 +453,7 @@
         <module>checks/opendaylight-ownership</module>
         <module>checks/conformance</module>
         <module>checks/benchmarks</module>
+        <module>checks/scoreboard</module>
         <module>checks/cluster-defects</module>
       </modules>
     </profile>

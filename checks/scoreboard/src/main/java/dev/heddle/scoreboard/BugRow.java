@@ -1,0 +1,57 @@
+package dev.heddle.scoreboard;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A row of the scoreboard: a program with a bug, or a correct twin of such programs.
+ *
+ * @param violations the beginnings of the failure signatures that show the bug
+ * @param command the search, without its seed
+ */
+record BugRow(Group group, String name, List<String> violations, Command command) {
+    private static final int SEEDS = 5;
+
+    enum Group {
+        TUNING("tuning"), HELD_OUT("held-out"), TWIN("twin");
+
+        final String id;
+
+        Group(String id) {
+            this.id = id;
+        }
+    }
+
+    /**
+     * A command of {@code heddle}.
+     *
+     * @param directory the working directory, relative to the root of the repository
+     * @param executions the budget
+     */
+    record Command(String directory, List<String> arguments, int executions) {
+        boolean isTest() {
+            return arguments.get(0).equals("test");
+        }
+
+        /** Returns the class path, or else the bundled target, which decides the libraries that are loaded. */
+        String libraries() {
+            return arguments.stream().filter(word -> word.startsWith("--classpath=")).findFirst()
+                    .orElse(arguments.get(1));
+        }
+
+        Command withExecutions(int budget) {
+            return new Command(directory, arguments, budget);
+        }
+    }
+
+    /** Returns the seeds with which this row is measured. */
+    List<Integer> seeds() {
+        return IntStream.rangeClosed(1, group == Group.TWIN ? 1 : SEEDS).boxed().toList();
+    }
+
+    /** Returns true if a failure signature, such as {@code test-passes AssertionError@A.java:1}, shows this bug. */
+    boolean isShownBy(String signature) {
+        String parts = signature.replaceAll("[ @]", ":") + ":";
+        return violations.stream().anyMatch(violation -> parts.startsWith(violation + ":"));
+    }
+}

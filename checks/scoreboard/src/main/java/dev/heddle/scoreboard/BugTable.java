@@ -1,0 +1,86 @@
+package dev.heddle.scoreboard;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The contents of bugs.txt, whose first lines describe the format.
+ *
+ * @param quick the names of the rows that every build checks, with their first seed
+ */
+record BugTable(List<BugRow> rows, List<String> quick) {
+    private static final String QUICK = "quick";
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]*)}");
+
+    /** One search of a row. */
+    record Attempt(BugRow row, int seed) {}
+
+    /** @param checkout the checkout under test, which is the value of the variable {@code heddle} */
+    static BugTable parse(String text, String checkout) {
+        Map<String, String> variables = new HashMap<>(Map.of("heddle", checkout));
+        List<BugRow> rows = new ArrayList<>();
+        List<String> quick = new ArrayList<>();
+        String directory = ".";
+        for (String line : text.replace("\\\n", "").lines().filter(one -> !one.matches(" *(#.*)?")).toList()) {
+            List<String> words = Stream.of(line.split(" +")).map(word -> expand(word, variables)).toList();
+            if (words.size() == 3 && words.get(1).equals("=")) {
+                variables.put(words.get(0), words.get(2));
+            } else if (words.size() == 2 && words.get(0).equals("cd")) {
+                directory = words.get(1);
+            } else if (words.get(0).equals(QUICK)) {
+                quick.addAll(words.subList(1, words.size()));
+            } else {
+                rows.add(row(words, directory));
+            }
+        }
+        return new BugTable(List.copyOf(rows), List.copyOf(quick));
+    }
+
+    private static String expand(String word, Map<String, String> variables) {
+        return VARIABLE.matcher(word).replaceAll(use -> {
+            if (!variables.containsKey(use.group(1))) {
+                throw new IllegalArgumentException("unknown variable " + use.group() + "; define it before its use");
+            }
+            return Matcher.quoteReplacement(variables.get(use.group(1)));
+        });
+    }
+
+    private static BugRow row(List<String> words, String directory) {
+        BugRow.Group group = Stream.of(BugRow.Group.values())
+                .filter(one -> one.id.equals(words.get(0)) && words.size() > 5).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("invalid row '" + String.join(" ", words)
+                        + "'; write GROUP NAME VIOLATIONS EXECUTIONS COMMAND"));
+        List<String> violations = group == BugRow.Group.TWIN ? List.of() : List.of(words.get(2).split(","));
+        return new BugRow(group, words.get(1), violations,
+                new BugRow.Command(directory, words.subList(4, words.size()), Integer.parseInt(words.get(3))));
+    }
+
+    /** Returns the searches of the named rows and groups, or all searches if there is no name. */
+    List<Attempt> select(List<String> names) {
+        if (names.isEmpty()) {
+            return attempts(rows);
+        }
+        return names.stream().flatMap(name -> name.equals(QUICK)
+                ? select(quick).stream().filter(attempt -> attempt.seed() == 1)
+                : attempts(named(name)).stream()).distinct().toList();
+    }
+
+    private List<BugRow> named(String name) {
+        List<BugRow> named =
+                rows.stream().filter(row -> row.name().equals(name) || row.group().id.equals(name)).toList();
+        if (named.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "unknown row '" + name + "'; use a name from bugs.txt, or quick, tuning, held-out or twin");
+        }
+        return named;
+    }
+
+    private static List<Attempt> attempts(List<BugRow> rows) {
+        return rows.stream().flatMap(row -> row.seeds().stream().map(seed -> new Attempt(row, seed))).toList();
+    }
+}

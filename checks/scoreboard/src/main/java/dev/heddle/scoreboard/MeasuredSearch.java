@@ -1,0 +1,101 @@
+package dev.heddle.scoreboard;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import dev.heddle.scoreboard.Score.Counts;
+import dev.heddle.scoreboard.Score.Result;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * A search in a process of its own, observed from outside so that any checkout can be measured. The process is
+ * interrupted as soon as it has saved a failure, before it verifies, minimizes or explains anything.
+ *
+ * @param root the repository that has the programs
+ * @param checkout the checkout of Heddle that searches
+ * @param out an empty directory for the files of the search
+ */
+record MeasuredSearch(Path root, Path checkout, Path out) {
+    private static final long POLL_MILLIS = 50;
+    private static final String VIOLATION = "violation: ";
+    private static final List<Integer> EXITS_WITH_FAILURE = List.of(10, 130);
+
+    Score run(BugRow row, int seed) throws IOException, InterruptedException {
+        Process process = start(row.command(), seed);
+        Map<Long, Duration> cpuByProcess = new HashMap<>();
+        boolean running = true;
+        while (running) {
+            running = !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && schedule().isEmpty();
+            Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                    .forEach(one -> one.info().totalCpuDuration().ifPresent(cpu -> cpuByProcess.put(one.pid(), cpu)));
+        }
+        process.destroy();
+        int exit = process.waitFor();
+        String json = Files.readString(out.resolve("result.json"));
+        return new Score(row.name(), seed, counts(row, exit, json, signature()),
+                cpuByProcess.values().stream().mapToLong(Duration::toMillis).sum() / 1e3);
+    }
+
+    private Process start(BugRow.Command search, int seed) throws IOException {
+        List<String> command = new ArrayList<>(List.of(checkout.resolve("heddle").toString()));
+        command.addAll(search.arguments());
+        command.addAll(List.of("--executions=" + search.executions(), "--seed=" + seed, "--jobs=1", "--json"));
+        // A test ends at its first failure only if it has a time limit. This one is never reached.
+        command.addAll(List.of("--out=" + out, search.isTest() ? "--time=1000h" : "--no-minimize"));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(root.resolve(search.directory()).toFile());
+        // The optimizing compiler would double the CPU time of these short runs, and make it vary more.
+        builder.environment().putIfAbsent("HEDDLE_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
+        return builder.redirectOutput(out.resolve("result.json").toFile()).redirectError(out.resolve("log").toFile())
+                .start();
+    }
+
+    private Optional<Path> schedule() throws IOException {
+        try (Stream<Path> files = Files.walk(out)) {
+            return files.filter(file -> file.toString().endsWith(".schedule")).sorted().findFirst();
+        } catch (UncheckedIOException renamedMeanwhile) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> signature() throws IOException {
+        Optional<Path> schedule = schedule();
+        return schedule.isEmpty() ? Optional.empty()
+                : Files.readAllLines(schedule.get()).stream().filter(line -> line.startsWith(VIOLATION))
+                        .map(line -> line.substring(VIOLATION.length())).findFirst();
+    }
+
+    /**
+     * Judges a search.
+     *
+     * @param json the standard output, which is empty if the process has crashed
+     * @param signature the violation in the header of the saved schedule
+     */
+    static Counts counts(BugRow row, int exit, String json, Optional<String> signature) throws IOException {
+        Map<?, ?> work = json.isBlank() ? Map.of() : JSON.std.mapFrom(json);
+        if (work.get("tests") instanceof List<?> tests) {
+            work = tests.size() == 1 ? (Map<?, ?>) tests.get(0) : Map.of();
+        }
+        if (!(work.get("executions") instanceof Number executions)) {
+            return new Counts(Result.WRONG, 0, 0);
+        }
+        return new Counts(result(row, exit, signature),
+                work.get("execution") instanceof Number first ? first.longValue() + 1 : executions.longValue(),
+                work.get("deliveries") instanceof Number steps ? steps.longValue() : 0);
+    }
+
+    private static Result result(BugRow row, int exit, Optional<String> signature) {
+        if (signature.isPresent()) {
+            return row.isShownBy(signature.get()) && EXITS_WITH_FAILURE.contains(exit) ? Result.FOUND : Result.WRONG;
+        }
+        return exit != 0 ? Result.WRONG : row.group() == BugRow.Group.TWIN ? Result.SILENT : Result.MISSED;
+    }
+}

@@ -1,0 +1,174 @@
+package dev.heddle.scoreboard;
+
+import dev.heddle.scoreboard.BugTable.Attempt;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The command {@code checks/benchmarks/run --finds}. The README of this module explains it. */
+public final class Scoreboard {
+    private static final String USAGE = """
+            usage: checks/benchmarks/run --finds [OPTION] [quick|tuning|held-out|twin|ROW]...
+              (no option)          search, and fail if the counts differ from expected.txt
+              --renew              search, and write the counts to expected.txt
+              --compare            compare expected.txt with baseline.txt, without searching
+              --against CHECKOUT   search in turn with another checkout, and compare the two
+              --baseline CHECKOUT  search with a checkout of bca47b84 for the rows that baseline.txt lacks""";
+
+    private final Path root;
+    private final Path directory;
+    private final List<String> names;
+    /** The checkouts and directories whose libraries are in the cache of rewritten classes. */
+    private final Set<List<Object>> warm = new HashSet<>();
+    private final List<String> problems = new ArrayList<>();
+
+    private Scoreboard(Path root, List<String> names) {
+        this.root = root;
+        this.names = names;
+        directory = root.resolve("checks/scoreboard");
+    }
+
+    /** Runs the command. The first argument is the root of the repository, and the others are the user's. */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Runtime.getRuntime().addShutdownHook(
+                new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
+        List<String> words = new ArrayList<>(List.of(arguments));
+        Path root = Path.of(words.remove(0));
+        String option = !words.isEmpty() && words.get(0).startsWith("-") ? words.remove(0) : "";
+        try {
+            Path other = List.of("--against", "--baseline").contains(option) ? checkout(words) : root;
+            Scoreboard board = new Scoreboard(root, words);
+            switch (option) {
+                case "" -> board.check();
+                case "--renew" -> board.renew();
+                case "--compare" -> board.compareWithBaseline(Scores.read(board.expected()));
+                case "--against" -> board.compareWith(other);
+                case "--baseline" -> board.completeBaseline(other);
+                default -> throw new IllegalArgumentException(USAGE);
+            }
+            board.problems.forEach(System.err::println);
+            System.exit(board.problems.isEmpty() ? 0 : 1);
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
+            System.exit(2);
+        }
+    }
+
+    private static Path checkout(List<String> words) {
+        if (words.isEmpty() || !Files.isExecutable(Path.of(words.get(0), "heddle"))) {
+            throw new IllegalArgumentException(USAGE);
+        }
+        return Path.of(words.remove(0)).toAbsolutePath();
+    }
+
+    private void check() throws IOException, InterruptedException {
+        Scores expected = Scores.read(expected());
+        List<Attempt> attempts = table(root).select(names);
+        int different = 0;
+        System.out.println(Score.HEADING);
+        for (Attempt attempt : attempts) {
+            Score.Counts counts = measure(root, attempt).counts();
+            Optional<Score.Counts> recorded = expected.of(attempt).map(Score::counts);
+            if (!recorded.equals(Optional.of(counts))) {
+                different++;
+                problems.add(label(attempt) + counts + "; expected: "
+                        + recorded.map(Object::toString).orElse("nothing"));
+            }
+        }
+        if (different > 0) {
+            problems.add("the counts of " + different + " of " + attempts.size() + " searches have changed; if that is"
+                    + " intended, run checks/benchmarks/run --finds --renew, and review its comparison");
+        }
+    }
+
+    private void renew() throws IOException, InterruptedException {
+        record(root, table(root).select(names), expected());
+        compareWithBaseline(Scores.read(expected()));
+    }
+
+    private void completeBaseline(Path checkout) throws IOException, InterruptedException {
+        Scores known = Scores.read(baseline());
+        record(checkout, table(checkout).select(names).stream().filter(one -> known.of(one).isEmpty()).toList(),
+                baseline());
+    }
+
+    /** Saves each score at once, so that an interrupted measurement is not lost. */
+    private void record(Path checkout, List<Attempt> attempts, Path file) throws IOException, InterruptedException {
+        System.out.println(Score.HEADING);
+        for (Attempt attempt : attempts) {
+            Score score = measureWarm(checkout, attempt);
+            if (score.counts().result() != Score.Result.WRONG) {
+                Scores.read(file).with(score).write(file, table(checkout));
+            }
+        }
+    }
+
+    private void compareWith(Path other) throws IOException, InterruptedException {
+        List<Attempt> theirs = table(other).select(names);
+        List<Attempt> ours = table(root).select(names);
+        Scores before = Scores.NONE;
+        Scores after = Scores.NONE;
+        System.out.println(Score.HEADING);
+        for (int i = 0; i < ours.size(); i++) {
+            before = before.with(measureWarm(other, theirs.get(i)));
+            after = after.with(measureWarm(root, ours.get(i)));
+        }
+        compare(before, after);
+    }
+
+    private void compareWithBaseline(Scores scores) throws IOException {
+        compare(Scores.read(baseline()), scores);
+    }
+
+    private void compare(Scores before, Scores after) throws IOException {
+        ScoreComparison comparison = new ScoreComparison(table(root).select(names), before, after);
+        comparison.lines().forEach(System.out::println);
+        comparison.lost().forEach(name -> problems.add(name + " is no longer found; fix the search"));
+    }
+
+    /** Measures a search without the time for rewriting its libraries, which only a first run spends. */
+    private Score measureWarm(Path checkout, Attempt attempt) throws IOException, InterruptedException {
+        BugRow row = attempt.row();
+        if (warm.add(List.of(checkout, row.command().directory(), row.command().libraries()))) {
+            newSearch(checkout, "warm-up").run(
+                    new BugRow(row.group(), row.name(), row.violations(), row.command().withExecutions(1)), 0);
+        }
+        return measure(checkout, attempt);
+    }
+
+    private Score measure(Path checkout, Attempt attempt) throws IOException, InterruptedException {
+        MeasuredSearch search = newSearch(checkout, attempt.row().name() + "-" + attempt.seed());
+        Score score = search.run(attempt.row(), attempt.seed());
+        System.out.println(score.line());
+        if (score.counts().result() == Score.Result.WRONG) {
+            problems.add(label(attempt) + "an unexpected violation or an error; see " + search.out());
+        }
+        return score;
+    }
+
+    private MeasuredSearch newSearch(Path checkout, String name) throws IOException {
+        Path runs = Files.createDirectories(directory.resolve("target/runs"));
+        return new MeasuredSearch(root, checkout, Files.createTempDirectory(runs, name + "-"));
+    }
+
+    private static String label(Attempt attempt) {
+        return attempt.row().name() + ", seed " + attempt.seed() + ": ";
+    }
+
+    private BugTable table(Path checkout) throws IOException {
+        return BugTable.parse(Files.readString(directory.resolve("bugs.txt")), checkout.toString());
+    }
+
+    private Path expected() {
+        return directory.resolve("expected.txt");
+    }
+
+    private Path baseline() {
+        return directory.resolve("baseline.txt");
+    }
+}
