@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A search in a process of its own, observed from outside so that any checkout can be measured. The process is
- * interrupted as soon as it has saved a failure, before it verifies, minimizes or explains anything.
+ * A search in a process of its own, observed from outside so that any checkout can be measured. The time ends
+ * when the process has saved a failure.
  *
  * @param root the repository that has the programs
  * @param checkout the checkout of Heddle that searches
@@ -29,20 +29,32 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
     private static final String VIOLATION = "violation: ";
     private static final List<Integer> EXITS_WITH_FAILURE = List.of(10, 130);
 
-    Score run(BugRow row, int seed) throws IOException, InterruptedException {
+    /** @param interrupts false to let Heddle verify and explain its failure, which can take minutes */
+    Score run(BugRow row, int seed, boolean interrupts) throws IOException, InterruptedException {
         Process process = start(row.command(), seed);
+        double cpuSeconds = cpuSecondsToFailure(process);
+        while (!process.waitFor(4 * POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            // Heddle obeys an interrupt at once while it waits for the JVM that verifies the failure.
+            if (interrupts && process.children().findAny().isPresent()) {
+                process.destroy();
+            }
+        }
+        String json = Files.readString(out.resolve("result.json"));
+        return new Score(row.name(), seed, counts(row, process.exitValue(), json, signature()), cpuSeconds);
+    }
+
+    /** Waits for a saved failure or the exit. Returns the CPU time of the process and its descendants until then. */
+    private double cpuSecondsToFailure(Process process) throws IOException, InterruptedException {
         Map<Long, Duration> cpuByProcess = new HashMap<>();
-        boolean running = true;
-        while (running) {
-            running = !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && schedule().isEmpty();
-            Stream.concat(Stream.of(process.toHandle()), process.descendants())
+        boolean searching = true;
+        for (int poll = 1; searching; poll++) {
+            searching = !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && schedule().isEmpty();
+            // Listing the descendants reads all processes of the machine, so it is not done at each poll.
+            Stream<ProcessHandle> descendants = !searching || poll % 20 == 0 ? process.descendants() : Stream.empty();
+            Stream.concat(Stream.of(process.toHandle()), descendants)
                     .forEach(one -> one.info().totalCpuDuration().ifPresent(cpu -> cpuByProcess.put(one.pid(), cpu)));
         }
-        process.destroy();
-        int exit = process.waitFor();
-        String json = Files.readString(out.resolve("result.json"));
-        return new Score(row.name(), seed, counts(row, exit, json, signature()),
-                cpuByProcess.values().stream().mapToLong(Duration::toMillis).sum() / 1e3);
+        return cpuByProcess.values().stream().mapToLong(Duration::toMillis).sum() / 1e3;
     }
 
     private Process start(BugRow.Command search, int seed) throws IOException {

@@ -136,14 +136,20 @@ public final class Scoreboard {
         BugRow row = attempt.row();
         if (warm.add(List.of(checkout, row.command().directory(), row.command().libraries()))) {
             newSearch(checkout, "warm-up").run(
-                    new BugRow(row.group(), row.name(), row.violations(), row.command().withExecutions(1)), 0);
+                    new BugRow(row.group(), row.name(), row.violations(), row.command().withExecutions(1)), 0, true);
         }
         return measure(checkout, attempt);
     }
 
     private Score measure(Path checkout, Attempt attempt) throws IOException, InterruptedException {
-        MeasuredSearch search = newSearch(checkout, attempt.row().name() + "-" + attempt.seed());
-        Score score = search.run(attempt.row(), attempt.seed());
+        String name = attempt.row().name() + "-" + attempt.seed();
+        MeasuredSearch search = newSearch(checkout, name);
+        Score score = search.run(attempt.row(), attempt.seed(), true);
+        if (score.counts().executions() == 0) {
+            // On a busy machine, an interrupted process may end without its counts.
+            search = newSearch(checkout, name);
+            score = search.run(attempt.row(), attempt.seed(), false);
+        }
         System.out.println(score.line());
         if (score.counts().result() == Score.Result.WRONG) {
             problems.add(label(attempt) + "an unexpected violation or an error; see " + search.out());
