@@ -2,12 +2,14 @@ package dev.heddle.cli.report;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -43,13 +45,12 @@ public record ReplayVerdict(
     private static ReplayVerdict judged(ScheduleFile source, Replay.Result result, Violation met) {
         String expected = source.schedule().header().violation();
         if (met == null) {
-            String undecided = result.undecided().isEmpty()
-                    ? ""
-                    : "; undecided because a limit was reached: " + String.join(", ", result.undecided());
+            Verdict verdict = result.verdict();
+            String reason = verdict.passed() ? "" : "; but " + verdict.reason();
             return expected.isEmpty()
-                    ? of(source, result, ExitCode.OK, "no violation, and none is recorded" + undecided)
+                    ? of(source, result, verdict.exit(), "no violation, and none is recorded" + reason)
                     : of(source, result, ExitCode.NOT_REPRODUCED,
-                            "the recorded violation (" + expected + ") did not occur" + undecided);
+                            "the recorded violation (" + expected + ") did not occur" + reason);
         }
         String what = met.invariant() + ": " + met.detail();
         if (expected.isEmpty()) {
@@ -90,6 +91,7 @@ public record ReplayVerdict(
         Outcome outcome = result == null ? null : result.outcome();
         return new Json()
                 .put("schedule", file)
+                .put("origin", source == null ? null : source.origin().words())
                 .put("outcome", outcome())
                 .put("exit", exit)
                 .put("message", message)
@@ -163,7 +165,8 @@ public record ReplayVerdict(
 
     private String figures() {
         return result.executed() == null ? "" : " (" + result.executed().length()
-                + (result.skipped() == 0 ? "" : String.format(Locale.ROOT, ", %,d skipped", result.skipped())) + ")";
+                + (result.skipped() == 0 ? "" : String.format(Locale.ROOT, ", %,d skipped", result.skipped()))
+                + (source != null && source.origin() == ScheduleOrigin.EDITED ? ", edited)" : ")");
     }
 
     private static List<String> suspects(String heading) {
