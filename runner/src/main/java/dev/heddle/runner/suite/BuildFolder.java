@@ -27,15 +27,18 @@ import java.util.stream.Collectors;
  * <p>These tools may divide the classes among several JVMs, none of which knows when the build begins or ends. So each
  * JVM replaces only the verdicts of its own classes, and writes the summary of all. The task of the build deletes the
  * files of the earlier run before it starts a JVM.
+ *
+ * @param module a number that tells the results of this module from those of others, in all shards
  */
-record BuildFolder(Path path) {
+record BuildFolder(Path path, int module) {
     private interface Change {
         /** Changes files, and returns a line for the user. */
         String make() throws IOException;
     }
 
-    static BuildFolder present() {
-        return new BuildFolder(BuildTool.present().output().resolve("heddle").resolve("test"));
+    /** @param command the command that runs the module's tests, which names the module if the build has several */
+    static BuildFolder present(String command) {
+        return new BuildFolder(BuildTool.present().output().resolve("heddle").resolve("test"), command.hashCode());
     }
 
     /** Marks classes as failed until they are saved, so that an earlier run cannot stand for a run that is killed. */
@@ -61,7 +64,7 @@ record BuildFolder(Path path) {
                 all.removeIf(verdict -> verdicts.containsKey(verdict.className()));
                 verdicts.values().forEach(all::addAll);
                 all.sort(Comparator.comparing(TestVerdict::className));
-                new SuiteResults(share, all).write(path);
+                new SuiteResults(module, share, all).write(path);
                 SuiteReports reports = new SuiteReports(all, path);
                 Verdict verdict = reports.verdict(share.isShard(), EmbeddedSuite.ACCEPT);
                 reports.writeMarkdown(verdict);

@@ -133,7 +133,7 @@ public final class EmbeddedSuite {
         Map<String, Class<?>> own = new TreeMap<>();
         classes.keySet().stream().filter(settings::isInShare).forEach(type -> own.put(type.getName(), type));
         boolean saves = !classes.isEmpty();
-        BuildFolder folder = BuildFolder.present();
+        BuildFolder folder = settings.folder();
         if (saves) {
             folder.begin(settings.share(), own.keySet());
         }
@@ -170,7 +170,7 @@ public final class EmbeddedSuite {
                     .acceptingUnsupported(settings.isOn("acceptUnsupported"))
                     .run(selected, settings.positive("jobs", Runtime.getRuntime().availableProcessors()), receiver);
             if (options.known().growing()) {
-                log.note(BuildFolder.present().update(options.known(), verdicts));
+                log.note(settings.folder().update(options.known(), verdicts));
             }
             return verdicts;
         }
@@ -194,7 +194,7 @@ public final class EmbeddedSuite {
         List<TestVerdict> others =
                 unreported.stream().map(one -> one.accepting(settings.isOn("acceptUnsupported"))).toList();
         Verdict verdict = new SuiteReports(Stream.concat(reported.stream(), others.stream()).toList(),
-                BuildFolder.present().path()).verdict(settings.share().isShard(), ACCEPT);
+                settings.folder().path()).verdict(settings.share().isShard(), ACCEPT);
         return verdict.passed() || reported.stream().anyMatch(TestVerdict::failsBuild)
                 ? Optional.empty()
                 : Optional.of(error(
@@ -240,7 +240,7 @@ public final class EmbeddedSuite {
                         settings.isOn("writeKnownFlaky"));
         return new SuiteOptions(TestClasses.of(classes.iterator().next()), plan,
                 only.map(List::of).orElseGet(() -> SuiteOptions.corpus(corpus)), known,
-                BuildFolder.present().path(), file -> replayCommand(file, classes, settings));
+                settings.folder().path(), file -> replayCommand(file, classes, settings));
     }
 
     private static String replayCommand(Path schedule, Set<Class<?>> classes, Settings settings) {
@@ -286,6 +286,10 @@ public final class EmbeddedSuite {
         Optional<String> get(String name) {
             return PropertyNames.setting("heddle." + name, properties, System.getenv())
                     .filter(any -> !ignored.contains(name));
+        }
+
+        BuildFolder folder() {
+            return BuildFolder.present(get("testCommand").orElse(""));
         }
 
         Share share() {

@@ -20,13 +20,9 @@ import java.util.stream.Stream;
  * The file with the verdicts of one module or one part of a suite, which {@code merge} reads. Its first line names the
  * part. Each further line is a verdict, whose values are separated by tabs.
  *
- * @param suite a number that all parts of the same module have in common, or 0 if it is unknown
+ * @param suite a number that all parts of the same module have in common
  */
 public record SuiteResults(int suite, Share share, List<TestVerdict> verdicts) {
-    /** Creates the results of a JVM that does not know the classes of the other parts. */
-    SuiteResults(Share share, List<TestVerdict> verdicts) {
-        this(0, share, verdicts);
-    }
     /** Returns true if a file is named like a file of results. */
     public static boolean isName(Path file) {
         return file.getFileName().toString().matches("tests-[0-9]+-of-[0-9]+\\.txt");

@@ -326,8 +326,8 @@ class WholeBuildTest {
     void mergingKeepsTheVerdictsAndNeedsAllParts() throws IOException {
         TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4, 0.5, true),
                 "fails", List.of("one", "two"), new TestVerdict.Saved(folder.resolve("a.schedule"), null, "replay"));
-        Path first = new SuiteResults(new Share(1, 2), List.of(flaky)).write(folder);
-        Path second = new SuiteResults(new Share(2, 2), List.of()).write(folder);
+        Path first = new SuiteResults(0, new Share(1, 2), List.of(flaky)).write(folder);
+        Path second = new SuiteResults(0, new Share(2, 2), List.of()).write(folder);
 
         assertEquals(List.of(flaky), SuiteResults.merge(List.of(first, first, second), true));
         assertEquals("a result of part 2 of 2 is missing; run that part with the same tests, and name its folder too",

@@ -351,6 +351,16 @@ class EntriesTest {
     }
 
     @Test
+    void theShardOfAnotherModuleDoesNotStandInForAMissingOne() {
+        inSbt("passes", "-Dheddle.share=1/2", "-Dheddle.testCommand=gradle :a:heddleTest");
+        inSbt("passes", "-Dheddle.share=2/2", "-Dheddle.testCommand=gradle :b:heddleTest");
+
+        List<Path> parts = Stream.of(1, 2)
+                .map(part -> SuiteResults.file(Path.of("target/heddle/test"), new Share(part, 2))).toList();
+        assertThrows(UsageException.class, () -> SuiteResults.merge(parts, true));
+    }
+
+    @Test
     void sbtSpendsATimeBudgetOnlyOnConcurrentTests() {
         // The number of orders ends this run, and not the time.
         assertEquals(Map.of("passes", Status.Success, "races", Status.Failure),
