@@ -18,6 +18,10 @@ jobs:
         with: { distribution: temurin, java-version: 17, cache: maven }
       # .ci/kills needs user namespaces, which Ubuntu 24.04 restricts.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # checks/ways-in/run installs sbt with micromamba.
+      - run: |
+          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
+          echo "$RUNNER_TEMP/mamba/bin" >> "$GITHUB_PATH"
       - run: .ci/nightly
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2

@@ -131,17 +131,25 @@ final class ProcessHealth {
 
     private Optional<String> problemOfRunning() {
         if (turnedAwayCommand && isUnproven()) {
-            return Optional
-                    .of("it opened no port and started no actor for its commands; see where its main method waits");
+            return Optional.of("it has no port and no actor for its commands; see where its main method waits");
         } else if (host.plugin.wasMember()) {
             return Optional.empty();
         } else if (ageNanos() > JOIN_NANOS && !host.plugin.hasJoined()) {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
                     + "; check its seed nodes and the name of its actor system");
         }
-        boolean observed = listens() || tookCommand || !scenario.invariants.stream().allMatch(Invariant::builtIn);
+        boolean observed = listens() || tookCommand || hasProperties();
         return trouble == null || trouble.afterFault || observed ? Optional.empty() : Optional.of("it " + trouble.words
                 + " without a fault, and nothing shows that it works; fix that error, or add a client or a property");
+    }
+
+    /** Returns true if the process has ended quietly, and nothing tells a finished job from one that gave up. */
+    boolean endedUnobserved() {
+        return endedByItself() && trouble == null && !tookCommand && !hasServed() && !hasProperties();
+    }
+
+    private boolean hasProperties() {
+        return !scenario.invariants.stream().allMatch(Invariant::builtIn);
     }
 
     private String unlessHarmless() {

@@ -1,5 +1,7 @@
 package dev.heddle.system.process;
 
+import java.util.TreeSet;
+import java.util.Set;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
@@ -15,6 +17,9 @@ final class StartRemarks {
     /** The processes so far, by the name of their node and version. */
     private final Map<String, List<Life>> lives = new TreeMap<>();
 
+    /** The nodes of which a process has {@linkplain ProcessHealth#endedUnobserved ended unobserved}. */
+    private final Set<String> unobserved = new TreeSet<>();
+
     /** The final state of a {@link ProcessHealth}. */
     private record Life(long nanos, boolean complete, boolean unproven, Optional<String> problem) {}
 
@@ -25,6 +30,9 @@ final class StartRemarks {
             List<Life> ofNode = lives.computeIfAbsent(node.name()
                     + (host.version == AppVersion.ONLY ? "" : " in " + host.version.words()), any -> new ArrayList<>());
             ProcessHealth health = host.health;
+            if (health.endedUnobserved()) {
+                unobserved.add(node.name());
+            }
             if (host.launched) {
                 ofNode.add(new Life(health.ageNanos(), health.isComplete(), health.isUnproven(), health.problem()));
             }
@@ -33,6 +41,8 @@ final class StartRemarks {
 
     void reportTo(Port port) {
         lives.forEach((name, ofNode) -> remark(name, ofNode).ifPresent(port::remark));
+        unobserved.forEach(node -> port.remark(new Remark(Remark.Topic.SOUGHT, "the work of " + node
+                + ", which ended without an error as a batch job does (add a property for its result)")));
     }
 
     /** Returns empty if no process has come up, and none has a problem. */
@@ -52,5 +62,6 @@ final class StartRemarks {
 
     void clear() {
         lives.clear();
+        unobserved.clear();
     }
 }

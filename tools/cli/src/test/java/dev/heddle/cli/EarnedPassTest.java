@@ -43,7 +43,7 @@ class EarnedPassTest {
             alwaysThrows              | 2 | the start of app threw
             servesDespiteAMissingPeer | 0 | no violation
             isReadyDespiteAnError     | 0 | no violation
-            batchJob                  | 0 | no violation
+            batchJob                  | 0 | not covered: the work of app, which ended without an error
             startsTheSecondTime       | 0 | no violation
             """)
     void theApplicationMustComeUp(String scenario, int exit, String words) {
