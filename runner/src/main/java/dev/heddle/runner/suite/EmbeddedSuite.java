@@ -102,7 +102,7 @@ public final class EmbeddedSuite {
 
     /**
      * Begins to judge all classes of a build in the background, so that they share the workers and the time. The
-     * summary is written before the last result is complete.
+     * summary is written before the last result is complete. Cancelling one result stops the whole run.
      *
      * @param classes the names of the selected tests by their classes, in order; no names stand for all tests
      * @return the future verdicts of each class; empty for a class of another part of the run
@@ -111,13 +111,19 @@ public final class EmbeddedSuite {
             Map<Class<?>, List<String>> classes, UnaryOperator<String> settings) {
         Map<Class<?>, CompletableFuture<List<TestVerdict>>> results = new LinkedHashMap<>();
         classes.keySet().forEach(type -> results.put(type, new CompletableFuture<>()));
-        new Thread(() -> {
+        Thread suite = new Thread(() -> {
             try {
                 judgeAndSave(classes, new Settings(settings), (type, verdicts) -> results.get(type).complete(verdicts));
             } catch (RuntimeException | Error e) {
                 results.values().forEach(future -> future.completeExceptionally(e));
             }
-        }, "heddle-suite").start();
+        }, "heddle-suite");
+        results.values().forEach(future -> future.whenComplete((verdicts, error) -> {
+            if (future.isCancelled()) {
+                suite.interrupt();
+            }
+        }));
+        suite.start();
         return results;
     }
 
@@ -126,8 +132,8 @@ public final class EmbeddedSuite {
             Map<Class<?>, List<String>> classes, Settings settings, BiConsumer<Class<?>, List<TestVerdict>> receiver) {
         Map<String, Class<?>> own = new TreeMap<>();
         classes.keySet().stream().filter(settings::isInShare).forEach(type -> own.put(type.getName(), type));
-        boolean saves = !classes.isEmpty() && settings.get("schedule").isEmpty();
-        BuildFolder folder = BuildFolder.present();
+        boolean saves = !classes.isEmpty();
+        BuildFolder folder = settings.folder();
         if (saves) {
             folder.begin(settings.share(), own.keySet());
         }
@@ -164,7 +170,7 @@ public final class EmbeddedSuite {
                     .acceptingUnsupported(settings.isOn("acceptUnsupported"))
                     .run(selected, settings.positive("jobs", Runtime.getRuntime().availableProcessors()), receiver);
             if (options.known().growing()) {
-                log.note(BuildFolder.present().update(options.known(), verdicts));
+                log.note(settings.folder().update(options.known(), verdicts));
             }
             return verdicts;
         }
@@ -188,7 +194,7 @@ public final class EmbeddedSuite {
         List<TestVerdict> others =
                 unreported.stream().map(one -> one.accepting(settings.isOn("acceptUnsupported"))).toList();
         Verdict verdict = new SuiteReports(Stream.concat(reported.stream(), others.stream()).toList(),
-                BuildFolder.present().path()).verdict(settings.share().isShard(), ACCEPT);
+                settings.folder().path()).verdict(settings.share().isShard(), ACCEPT);
         return verdict.passed() || reported.stream().anyMatch(TestVerdict::failsBuild)
                 ? Optional.empty()
                 : Optional.of(error(
@@ -234,7 +240,7 @@ public final class EmbeddedSuite {
                         settings.isOn("writeKnownFlaky"));
         return new SuiteOptions(TestClasses.of(classes.iterator().next()), plan,
                 only.map(List::of).orElseGet(() -> SuiteOptions.corpus(corpus)), known,
-                BuildFolder.present().path(), file -> replayCommand(file, classes, settings));
+                settings.folder().path(), file -> replayCommand(file, classes, settings));
     }
 
     private static String replayCommand(Path schedule, Set<Class<?>> classes, Settings settings) {
@@ -280,6 +286,10 @@ public final class EmbeddedSuite {
         Optional<String> get(String name) {
             return PropertyNames.setting("heddle." + name, properties, System.getenv())
                     .filter(any -> !ignored.contains(name));
+        }
+
+        BuildFolder folder() {
+            return BuildFolder.present(get("testCommand").orElse(""));
         }
 
         Share share() {

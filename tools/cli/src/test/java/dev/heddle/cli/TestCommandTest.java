@@ -67,10 +67,38 @@ class TestCommandTest {
     }
 
     @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "soon")
+    void aRunThatDoesNotEndLeavesNoEarlierResult() throws IOException {
+        for (String name : List.of("summary.md", "index.html", "tests-1-of-1.txt", "notes.md",
+                "TEST-dev.heddle.cases.OwnFutures.xml")) {
+            Files.writeString(out.resolve(name), "an earlier run");
+        }
+
+        test("OwnFutures");
+
+        assertEquals(List.of("notes.md"), List.of(out.toFile().list()));
+    }
+
+    @Test
+    void aMergeThatFailsLeavesNoEarlierSummary() throws IOException {
+        Files.writeString(out.resolve("summary.md"), "an earlier run");
+
+        assertEquals(ExitCode.USAGE, CliRun.distribution("merge", out.toString(), "--out", out.toString()).exit());
+        assertEquals(List.of(), List.of(out.toFile().list()));
+    }
+
+    @Test
     void theFixedOrderPasses() {
         CliRun run = test("dev.heddle.cases.Own*Futures", "--executions", "1");
         assertEquals(ExitCode.OK, run.exit(), run.err());
         assertTrue(run.out().startsWith("2 tests, in the fixed order: 2 passed"), run.out());
+    }
+
+    @Test
+    void findsTheTestsOfAProjectThatDependsOnHeddle() {
+        CliRun run = test("OwnFutures#sound", "--executions", "1", "--classpath", "../junit/target/classes");
+
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
     }
 
     @Test
