@@ -239,7 +239,7 @@ class HeddleTestTest {
     @Test
     void savedScheduleRunsFirstAsASeparateCase() {
         List<Said> all = run(Kept.class);
-        assertEquals(2, all.size());
+        assertEquals(3, all.size());
         assertEquals("spills-again.schedule", all.get(0).name());
         assertTrue(all.get(0).message().startsWith("spills-again.schedule: never-spills violated by glass: "),
                 all.get(0).message());
@@ -247,6 +247,7 @@ class HeddleTestTest {
                 "when src/test/corpora/kept/spills-again.schedule is replayed", "drops from 3 to 4",
                 "-Dheddle.schedule=");
         assertHas(all.get(1), TestExecutionResult.Status.SUCCESSFUL);
+        assertHas(all.get(2), TestExecutionResult.Status.FAILED, "there is no scenario com.example.Another");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.heddle.runner.check;
 
 import static dev.heddle.runner.check.PropertyNames.number;
 
+import java.nio.file.Files;
 import dev.heddle.api.Check;
 import dev.heddle.api.Fault;
 import dev.heddle.api.ScenarioSupplier;
@@ -24,7 +25,6 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.Corpus;
-import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -276,7 +276,8 @@ public final class CheckSettings implements Check {
         if (schedule == null) {
             return false;
         }
-        String target = ScheduleFile.read(schedule.toString()).schedule().header().target();
+        // The case of a file that is missing or has no target reports that.
+        String target = Files.isRegularFile(schedule) ? Corpus.targetOf(schedule).orElse(scenario.id()) : scenario.id();
         if (scenario.isNamedBy(target) || ScenarioName.isOrphan(target, caller.getClassLoader())) {
             return true;
         }
