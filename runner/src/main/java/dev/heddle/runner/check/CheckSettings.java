@@ -2,7 +2,6 @@ package dev.heddle.runner.check;
 
 import static dev.heddle.runner.check.PropertyNames.number;
 
-import java.nio.file.Files;
 import dev.heddle.api.Check;
 import dev.heddle.api.Fault;
 import dev.heddle.api.ScenarioSupplier;
@@ -25,6 +24,7 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.Corpus;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

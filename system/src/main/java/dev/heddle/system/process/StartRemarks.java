@@ -1,7 +1,5 @@
 package dev.heddle.system.process;
 
-import java.util.TreeSet;
-import java.util.Set;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
@@ -10,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The remarks on which nodes of the application have come up in an execution, in each of their versions. */
 final class StartRemarks {

@@ -89,11 +89,13 @@ final class MergeCommand extends Subcommand {
 
     private static List<Path> files(Path folder, Predicate<Path> isResult) {
         try (Stream<Path> all = Files.walk(folder)) {
-            List<Path> files = all.filter(file -> !file.equals(folder)).sorted().toList();
+            List<Path> files = all.sorted().toList();
             // With --out among the results, a link would redirect what is written.
-            files.stream().filter(Files::isSymbolicLink).findFirst().ifPresent(link -> {
-                throw new UsageException(link + " is a symbolic link, which no result of Heddle contains; remove it");
-            });
+            files.stream().filter(file -> !file.equals(folder) && Files.isSymbolicLink(file)).findFirst()
+                    .ifPresent(link -> {
+                        throw new UsageException(
+                                link + " is a symbolic link, which no result of Heddle contains; remove it");
+                    });
             return files.stream().filter(isResult).toList();
         } catch (IOException e) {
             throw new UsageException("cannot read " + folder + ": " + FileErrors.words(e), e);

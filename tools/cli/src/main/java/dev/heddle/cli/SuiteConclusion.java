@@ -31,7 +31,8 @@ final class SuiteConclusion {
                 : suite.verdicts().isEmpty() && isPart ? "there are no tests in this part" : suite.summary();
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
         String reason = interrupted ? "" : verdict.reason();
-        if (!reason.isEmpty()) {
+        // A build shows the message of the JSON.
+        if (!reason.isEmpty() && !Launch.isInBuild()) {
             output.remark(reason);
         }
         Path page = null;

@@ -77,7 +77,8 @@ class ExecutionLengthTest {
         CliRun run = fuzz("hopeless", "--executions 2");
 
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
-        assertEquals("heddle: the search checked nothing: the condition of readyWhen never became true\n", run.err());
+        assertEquals("heddle: the search checked nothing: the condition of readyWhen never became true; correct it, or"
+                + " fix the application's start\n", run.err());
     }
 
     @Test

@@ -94,7 +94,7 @@ class UpgradeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"readsActor, reads the Archive on a", "readsChangedAnswer, reads the answer Receipt",
+    @CsvSource({"readsActor, reads the Archive on a", "readsChangedAnswer, reads an answer of the class Receipt",
         "sendsChangedCommand, does not fit the classes of the old version"})
     void anObjectThatCannotBeCopiedEndsTheSearch(String scenario, String message) {
         String text = fuzz(scenario, ExitCode.USAGE);
