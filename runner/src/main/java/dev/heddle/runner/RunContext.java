@@ -16,7 +16,7 @@ public record RunContext(RunListener listener, RunControl control, Verifier veri
         if (schedule.header().timing().simulated()) {
             saveHashes(file, schedule, files, target);
         }
-        Verification result = verifier.verify(file, schedule);
+        Verification result = control.stopRequested() ? Verification.NONE : verifier.verify(file, schedule);
         if (!result.failed() || control.stopRequested()) {
             return new Verified(file, result.failed() ? Verification.NONE : result);
         }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,12 +20,14 @@ class RunContextTest {
     @TempDir
     private Path folder;
 
+    private int replays;
+
     /** Verifies a schedule by a replay that diverges. */
-    private RunContext.Verified verified(boolean stopped) {
+    private RunContext.Verified verified(BooleanSupplier stopped) {
         RunControl control = new RunControl() {
             @Override
             public boolean stopRequested() {
-                return stopped;
+                return stopped.getAsBoolean();
             }
 
             @Override
@@ -33,6 +36,7 @@ class RunContextTest {
         Verifier diverging = new Verifier() {
             @Override
             public Verification verify(Path file, Schedule schedule) {
+                replays++;
                 return new Verification(Status.DIVERGED, "");
             }
 
@@ -49,14 +53,22 @@ class RunContextTest {
 
     @Test
     void aScheduleThatCannotBeReplayedIsRenamed() {
-        RunContext.Verified verified = verified(false);
+        RunContext.Verified verified = verified(() -> false);
         assertEquals(folder.resolve("unrepeatable.schedule"), verified.file());
         assertEquals(Status.DIVERGED, verified.result().status());
     }
 
     @Test
     void aReplayThatWasInterruptedProvesNothing() {
-        RunContext.Verified verified = verified(true);
+        RunContext.Verified verified = verified(() -> replays > 0);
+        assertEquals(folder.resolve("found.schedule"), verified.file());
+        assertEquals(Status.NONE, verified.result().status());
+    }
+
+    @Test
+    void noReplayBeginsAfterAnInterruption() {
+        RunContext.Verified verified = verified(() -> true);
+        assertEquals(0, replays);
         assertEquals(folder.resolve("found.schedule"), verified.file());
         assertEquals(Status.NONE, verified.result().status());
     }
@@ -64,7 +76,7 @@ class RunContextTest {
     @Test
     void theHashesAreRenamedWithTheirSchedule() throws IOException {
         Path hashes = Files.writeString(folder.resolve("found.hashes"), "hashes");
-        assertEquals("hashes", Files.readString(SecondHashes.beside(verified(false).file())));
+        assertEquals("hashes", Files.readString(SecondHashes.beside(verified(() -> false).file())));
         assertFalse(Files.exists(hashes));
     }
 }
