@@ -2,6 +2,7 @@ package dev.heddle.runner.check;
 
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.verdict.TestStatus;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -42,9 +43,9 @@ public record CallingTest(String testClass, String method, StackTraceElement[] s
      * @param prefix the beginning of each message, which names the case
      */
     void announce(String prefix, CaseResult result) {
-        if (result.status() == CaseResult.Status.SKIPPED) {
+        if (result.status() == TestStatus.SKIPPED) {
             throw new StaleScheduleException(prefix + result.text());
-        } else if (result.status() == CaseResult.Status.FAILED) {
+        } else if (result.status() == TestStatus.FAILED) {
             AssertionError error = new AssertionError(prefix + result.text());
             error.setStackTrace(stack);
             throw error;

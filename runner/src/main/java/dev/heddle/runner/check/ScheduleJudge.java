@@ -7,6 +7,7 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.verdict.TestStatus;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +44,7 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         Replay.Result lenient = replay(true);
         CaseResult result = judged(lenient,
                 " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)");
-        return result.status() != CaseResult.Status.PASSED ? result : new CaseResult(CaseResult.Status.SKIPPED,
+        return result.status() != TestStatus.PASSED ? result : new CaseResult(TestStatus.SKIPPED,
                 "shows no violation, but no longer replays exactly: " + where,
                 List.of(expected, "  This is normal after the bug was fixed. If messages have changed, record the"
                         + " schedule again by fuzzing with the bug, or remove the file."));

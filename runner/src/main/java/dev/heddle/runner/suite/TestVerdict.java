@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.runner.verdict.TestStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +21,6 @@ public record TestVerdict(
     /** The messages of tests whose fixture has failed, or was rejected. */
     static final String NOT_RUN = "did not run, because its fixture failed";
     static final String NOT_CONTROLLED = "needs a fixture that cannot be controlled";
-
-    /** The results that all build tools know. */
-    public enum Status {
-        FAILED, SKIPPED, PASSED
-    }
 
     /** The outcomes, the worst first. */
     public enum Kind {
@@ -50,11 +46,11 @@ public record TestVerdict(
         }
 
         /** Returns the result that a build tool shows. */
-        public Status status() {
+        public TestStatus status() {
             return switch (this) {
-                case FAILED, FLAKY, REJECTED -> Status.FAILED;
-                case ACCEPTED, KNOWN, SKIPPED -> Status.SKIPPED;
-                case FIXED, PASSED -> Status.PASSED;
+                case FAILED, FLAKY, REJECTED -> TestStatus.FAILED;
+                case ACCEPTED, KNOWN, SKIPPED -> TestStatus.SKIPPED;
+                case FIXED, PASSED -> TestStatus.PASSED;
             };
         }
 
@@ -111,7 +107,7 @@ public record TestVerdict(
 
     /** Returns true if the test fails the build. */
     public boolean failsBuild() {
-        return outcome.status() == Status.FAILED;
+        return outcome.status() == TestStatus.FAILED;
     }
 
     /** Returns {@code CLASS#TEST}. */
