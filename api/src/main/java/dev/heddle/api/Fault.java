@@ -53,7 +53,9 @@ public enum Fault {
     /** A call to a {@link Service} or to the journal fails, perhaps after it has taken effect. */
     SERVICE,
     /** A call to a {@link Service} or to the journal takes up to a minute longer, and succeeds. */
-    SLOW_SERVICE;
+    SLOW_SERVICE,
+    /** PostgreSQL rejects new connections for up to a minute, because other clients have taken all of them. */
+    TOO_MANY_CONNECTIONS;
 
     /** Returns the faults that every distributed system should tolerate on the network that the user has chosen. */
     public static Fault[] common(Setup setup) {

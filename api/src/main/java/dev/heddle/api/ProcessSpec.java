@@ -58,6 +58,15 @@ public final class ProcessSpec implements NodeSpec<Object> {
         return with(copy -> copy.old = Objects.requireNonNull(old, "old"));
     }
 
+    /** Returns a service's node with a name that is not taken, or any other process unchanged. */
+    ProcessSpec distinctFrom(List<String> taken) {
+        String free = name;
+        for (int number = 2; settings.service != null && taken.contains(free); number++) {
+            free = name + "-" + number;
+        }
+        return free.equals(name) ? this : new ProcessSpec(free, settings);
+    }
+
     ProcessSpec with(Consumer<ProcessSettings> change) {
         ProcessSettings copy = settings.copy();
         change.accept(copy);

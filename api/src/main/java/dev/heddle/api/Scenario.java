@@ -138,17 +138,17 @@ public final class Scenario {
         return new StandIn<>(type, factory);
     }
 
-    /** Adds simulated services that the nodes call, such as an {@code HttpService} or an {@code H2Database}. */
+    /** Adds services that the nodes call, such as an {@code HttpService}, {@code Postgres} or {@code Kafka}. */
     public Scenario uses(Service<?>... services) {
         definition.services().addAll(List.of(services));
-        Stream.of(services).forEach(service -> service.servers().forEach(definition::addServer));
+        Stream.of(services).forEach(service -> uses(service.servers().toArray(ProcessSpec[]::new)));
         return this;
     }
 
     /** Adds {@linkplain #server servers} to a scenario of processes. */
     @Experimental
     public Scenario uses(ProcessSpec... servers) {
-        Stream.of(servers).forEach(definition::addServer);
+        Stream.of(servers).forEach(server -> definition.addServer(server.distinctFrom(definition.nodes())));
         return this;
     }
 
@@ -310,7 +310,8 @@ public final class Scenario {
      * Sets the number of rounds in an execution, for a system whose start is costly. Each round has new commands and
      * faults, within {@link #runsFor} and {@link #maxCommands}. Then faults stop, the system recovers, and the
      * properties with a deadline are checked. The next round continues with the same nodes and data, and properties
-     * keep their memories. The default is 3 with servers, and otherwise 1. Needs simulated time.
+     * keep their memories. The default is 3 with a {@link #server} such as Kafka, and otherwise 1.
+     * Needs simulated time.
      *
      * @throws IllegalArgumentException if the number is not positive
      */

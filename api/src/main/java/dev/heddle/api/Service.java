@@ -1,10 +1,11 @@
 package dev.heddle.api;
 
+import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * A simulated service outside of the nodes, such as a database or a payment provider. All nodes share it, and it
- * survives their crashes. Add it to a scenario with {@link Scenario#uses}.
+ * A service outside of the application, such as a database or a payment provider. All nodes share it, and its state
+ * survives crashes. Add it to a scenario with {@link Scenario#uses}.
  *
  * <p>The package {@code dev.heddle.api.service} has services for HTTP and SQL. They are built on this interface, and so
  * is {@link StandIn}.
@@ -22,5 +23,22 @@ public interface Service<S> {
     /** Returns the {@linkplain Scenario#server servers} that the service consists of; none by default. */
     default List<ProcessSpec> servers() {
         return List.of();
+    }
+
+    /**
+     * Describes the node of a service, for {@link #servers}. It is a server with the scenario's class path, and is
+     * named after its host. Each write on its connections is a call that {@link Fault#SERVICE} and {@link
+     * Fault#SLOW_SERVICE} can hit.
+     *
+     * @param host the host that the application connects to: a name, {@code localhost} or an IPv4 address
+     * @param main serves the port, for example with a {@code ServerSocket}; it runs again after each crash
+     */
+    @Experimental
+    static ProcessSpec node(String host, int port, ApplicationMain main) {
+        String name = host.matches("localhost|[^A-Za-z].*") ? "server-" + port : host.replaceFirst("\\..*", "");
+        return Scenario.process(name, arguments -> main.run()).with(settings -> {
+            settings.server = true;
+            settings.service = InetSocketAddress.createUnresolved(host, port);
+        });
     }
 }

@@ -86,7 +86,7 @@ public final class SimulatedJvm {
     private Note.Site siteOfNote() {
         Endpoint owner = SimulatedThread.currentOwner();
         // Most steps of a cluster are Akka's own, and walking their stacks would take seconds.
-        boolean inApplication = owner != null && !owner.node().isServer()
+        boolean inApplication = owner != null && (!owner.node().isServer() || owner.node().isService())
                 && (world.cluster().ranApplication() || accesses.notes.hasAny());
         return inApplication ? Frames.site(SimulatedProcess.current()::isApplication) : Note.Site.NONE;
     }

@@ -160,6 +160,11 @@ public final class SimulatedProcess {
         });
     }
 
+    /** Releases a resource when the process ends. The background process ends with each execution. */
+    public void releaseAtEnd(Resource resource) {
+        resources.add(resource);
+    }
+
     /**
      * Records something that the running code has created, and that may leak.
      *
@@ -198,7 +203,7 @@ public final class SimulatedProcess {
      * @param appeared returns true if the peer exists by now
      */
     public void expectPeer(String action, BooleanSupplier appeared) {
-        String remedy = "add the peer to the scenario, as a process or a service, such as H2Database.at(url, schema)"
+        String remedy = "add the peer to the scenario, as a process or a service, such as Postgres.at(url)"
                 + " or Kafka.at(address); see docs/services.md";
         if (!hasPeers()) {
             Carrier.deny(action, "put the connection behind an interface, and give the application an"

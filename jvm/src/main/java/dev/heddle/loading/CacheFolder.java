@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * The folder that keeps woven classes and unpacked jars between runs. It may be deleted at any time. Heddle runs the
  * code in it, so the methods that return a file throw a {@link LoadingException} if another user could have written it.
  */
-final class CacheFolder {
+public final class CacheFolder {
     /** The environment variable that names a folder to use instead of the platform's, or is {@code off}. */
     static final String VARIABLE = "HEDDLE_CACHE";
 
@@ -66,6 +66,11 @@ final class CacheFolder {
     /** Returns the file of a bundled jar, or null if the folder is null or cannot be used. */
     static Path jar(Path folder, String key) {
         return file(folder, key + JAR);
+    }
+
+    /** Returns the file of a compiled library in this user's folder, or null if there is no usable folder. */
+    public static Path library(String key) {
+        return file(ofUser(), key + ".so");
     }
 
     /** Returns the file of a resolved class path, or null if the folder is null or cannot be used. */

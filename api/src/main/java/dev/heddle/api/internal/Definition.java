@@ -20,6 +20,7 @@ import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.world.ServerFaults;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -136,6 +137,11 @@ public final class Definition {
         } else if (!ProcessSettings.isServer(server)) {
             throw new IllegalArgumentException("'" + server + "' is not a server; create it with Scenario.server(…),"
                     + " or pass it to Scenario.processes(…)");
+        }
+        InetSocketAddress address = ProcessSettings.of(server).service;
+        if (address != null && specs.stream().anyMatch(other -> address.equals(ProcessSettings.of(other).service))) {
+            throw new IllegalArgumentException("two services have the address " + address.getHostString() + ":"
+                    + address.getPort() + "; let one service handle all its paths or databases");
         }
         setNodes(Stream.concat(specs.stream(), Stream.of(server)).toList());
     }
@@ -262,7 +268,10 @@ public final class Definition {
         if (rounds != null && rounds > 1 && !timing.simulated()) {
             throw new IllegalArgumentException("rounds need simulated time; remove rounds(…) or asynchronous()");
         }
-        return rounds != null ? rounds : application().size() < specs.size() ? ROUNDS_WITH_SERVERS : 1;
+        boolean startsSlowly =
+                specs.stream()
+                        .anyMatch(node -> ProcessSettings.isServer(node) && ProcessSettings.of(node).service == null);
+        return rounds != null ? rounds : startsSlowly ? ROUNDS_WITH_SERVERS : 1;
     }
 
     /** Declares the options that every scenario with processes has, and applies the user's settings. */

@@ -5,6 +5,7 @@ import dev.heddle.api.NodeSpec;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.api.Program;
 import dev.heddle.api.internal.reflection.Internals;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ public final class ProcessSettings {
     /** The code that starts the process, or null for the main method of the {@link #program}. */
     public ApplicationMain.WithArguments main;
     public boolean server;
+    /** The unresolved address of a server that is a service, or null. */
+    public InetSocketAddress service;
     /** Heddle's own code within a ready-made server, or null. */
     public Companion companion;
 
@@ -58,6 +61,7 @@ public final class ProcessSettings {
         copy.old = old;
         copy.main = main;
         copy.server = server;
+        copy.service = service;
         copy.companion = companion;
         return copy;
     }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A simulated HTTP server outside of the nodes. The application calls it with its real client. Needs processes.
+ * An HTTP server on a node of its own. The application calls it with its real client. Needs processes.
  *
  * <p>Each request and each response is an event. {@link Fault#SLOW_SERVICE} delays such an event. {@link Fault#SERVICE}
  * resets the connection instead, either before the service has seen the request or after it has carried it out. The

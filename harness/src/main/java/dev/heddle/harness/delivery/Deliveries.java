@@ -85,7 +85,7 @@ public final class Deliveries {
                 failures.delivers(message);
             }
         }
-        if (pending.isServiceExchange() && pending.receiver().node().failsCall()) {
+        if (pending.isServiceExchange() && pending.caller().failsCall()) {
             failures.inject();
         }
         context.begin(pending.receiver(), pending);

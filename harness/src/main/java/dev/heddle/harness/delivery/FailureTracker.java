@@ -8,6 +8,7 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
+import dev.heddle.harness.invariant.SqlErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -94,9 +95,15 @@ public final class FailureTracker {
         boolean down = uncaught.node() >= 0 && !nodes.all().get(uncaught.node()).up();
         if (!down && !refusals.isEmpty() && UncontrolledBehavior.isRefusal(uncaught.cause())) {
             uncontrolled(refusals.get(refusals.size() - 1));
-        } else if (failure == null && !down && !InjectedException.causes(uncaught.cause())) {
+        } else if (failure == null && !down && !isInjected(uncaught)) {
             failure = uncaught;
         }
+    }
+
+    /** Returns true if an exception is the direct result of a fault. */
+    public boolean isInjected(Failure uncaught) {
+        return InjectedException.causes(uncaught.cause()) || uncaught.node() >= 0
+                && nodes.all().get(uncaught.node()).hasLostService() && SqlErrors.meansUnavailable(uncaught.cause());
     }
 
     /** Returns the deadlock that the step completed, or null. */

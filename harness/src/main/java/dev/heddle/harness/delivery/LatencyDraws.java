@@ -97,11 +97,19 @@ final class LatencyDraws {
     boolean transmit(Message message) {
         Link link = link(message.from().node(), message.to().node());
         long bits = draw(link);
-        long nanos = latency(link, bits) + link.delayNanos;
+        long nanos = latency(link, bits) + link.delayNanos + (message.isServiceExchange() ? beginCall(message) : 0);
         link.delayNanos = 0;
         boolean lost = between.loss() > 0 && !lossless && message.exposed() && unit(Mix64.mix(bits)) < between.loss();
         message.dueNanos = context.nowNanos() + nanos + (lost ? Latency.RETRANSMISSION_MICROS * NANOS_PER_MICRO : 0);
         return !lost;
+    }
+
+    /** Records an exchange with a service, and returns the nanoseconds by which a fault delays it. */
+    private long beginCall(Pending call) {
+        usesServices = true;
+        long nanos = call.caller().slowCallNanos;
+        call.caller().slowCallNanos = 0;
+        return nanos;
     }
 
     /** Returns the time for which the code of a timer waits for a thread. */
@@ -117,9 +125,7 @@ final class LatencyDraws {
         long nanos = link.delayNanos;
         link.delayNanos = 0;
         if (pending.isServiceExchange()) {
-            usesServices = true;
-            nanos += latency(link, draw(link)) + node.slowCallNanos;
-            node.slowCallNanos = 0;
+            nanos += latency(link, draw(link)) + beginCall(pending);
         } else if (pending instanceof Resumption) {
             // A preemption lasts 1, 1/4, 1/16 or 1/64 of the longest stall, depending on its place.
             nanos += SimulatedTime.STALL_NANOS >> (Mix64.mix(seed, pending.text().hashCode()) >>> 62) * 2;

@@ -146,6 +146,12 @@ public final class Network {
         return channels.stream().anyMatch(channel -> channel.crossing() && channel.from().node() != null);
     }
 
+    /** Returns true if a message to or from a service can be delivered. */
+    public boolean hasServiceTraffic() {
+        return Arrays.stream(active, 0, activeCount).anyMatch(channel -> channel.to().node().isService()
+                || channel.from().node() != null && channel.from().node().isService());
+    }
+
     /** Adds a message to its channel, or loses it if the connection is broken. */
     void add(Message message) {
         Channel channel = channel(message.from(), message.to());

@@ -14,12 +14,16 @@ public final class Node {
     private boolean up;
     private boolean reserved;
     private boolean server;
+    private boolean service;
     private AppVersion deployed = AppVersion.ONLY;
     private AppVersion version = AppVersion.ONLY;
     private Object handle;
     private long crashSeed;
     private boolean lostPower;
     private boolean usesTcp;
+    private boolean lostService;
+    private boolean limitsConnections;
+    private long fullUntilNanos;
     /** The time until which the node handles nothing. */
     long pausedUntilNanos;
     boolean wasPaused;
@@ -90,6 +94,47 @@ public final class Node {
     /** Makes the node {@linkplain #isServer a server} for all executions. */
     public void markAsServer() {
         server = true;
+    }
+
+    /**
+     * Returns true if the node is a server that the application calls, such as a database. Faults of calls hit its
+     * requests and replies, explanations show its work, and its clock is never skewed.
+     */
+    public boolean isService() {
+        return service;
+    }
+
+    /** Makes the node {@linkplain #isService a service} for all executions. */
+    public void markAsService() {
+        server = true;
+        service = true;
+    }
+
+    /** Records that a fault has broken or prevented a connection from this incarnation to a service. */
+    public void loseService() {
+        lostService = true;
+    }
+
+    public boolean hasLostService() {
+        return lostService;
+    }
+
+    /** Records that a server on this node accepts only a limited number of connections. */
+    public void limitConnections() {
+        limitsConnections = true;
+    }
+
+    public boolean limitsConnections() {
+        return limitsConnections;
+    }
+
+    /** Returns the time until which clients outside of the scenario hold all free connections of the node's server. */
+    public long fullUntilNanos() {
+        return fullUntilNanos;
+    }
+
+    public void fullUntilNanos(long nanos) {
+        fullUntilNanos = nanos;
     }
 
     /** Returns the version with which the node last started. */
@@ -198,6 +243,7 @@ public final class Node {
         version = deployed;
         lostPower = false;
         usesTcp = false;
+        limitsConnections = false;
         up = false;
         reserved = false;
         handle = null;
@@ -218,6 +264,8 @@ public final class Node {
         incarnation++;
         version = deployed;
         lostPower = false;
+        lostService = false;
+        fullUntilNanos = 0;
         monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;
         wasPaused = false;

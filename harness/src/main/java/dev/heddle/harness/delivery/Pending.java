@@ -83,6 +83,11 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return false;
     }
 
+    /** Returns the client's node if this is an exchange with a service, and otherwise the receiver's node. */
+    public Node caller() {
+        return receiver.node();
+    }
+
     /** Returns the position among all messages, timers and tasks created in the execution. */
     public final long serial() {
         return serial;

@@ -4,6 +4,8 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.schedule.Event;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Simulated time: every message and task takes a latency, every timer fires when it is due, and the earliest of them
@@ -146,9 +148,14 @@ public final class SimulatedTime extends TimeModel {
 
     /** Delays the next request or answer between a node and a service, which may already be on its way. */
     public void slowNextCall(Node node, long nanos) {
-        ready.stream().filter(pending -> pending.isServiceExchange() && pending.receiver().node() == node)
-                .reduce(SimulatedTime::earlier)
+        calls().filter(call -> call.caller() == node).reduce(SimulatedTime::earlier)
                 .ifPresentOrElse(call -> call.dueNanos += nanos, () -> node.slowCallNanos = nanos);
+    }
+
+    /** Returns the exchanges with services that are on their way. */
+    private Stream<Pending> calls() {
+        return Stream.concat(ready.stream(), IntStream.range(0, network.activeCount())
+                .mapToObj(channel -> network.active(channel).get(0))).filter(Pending::isServiceExchange);
     }
 
     @Override
@@ -157,6 +164,7 @@ public final class SimulatedTime extends TimeModel {
             node.pausedUntilNanos = 0;
             node.slowCallNanos = 0;
             node.failingCall(0);
+            node.fullUntilNanos(0);
         }
         network.dueBy(context.nowNanos() + latencies.longestNanos());
         for (Pending pending : ready) {

@@ -37,7 +37,7 @@ public abstract non-sealed class Timer extends Pending {
 
     /** Returns true if code of the application ran in the step that armed the timer. */
     public final boolean isOfApplication() {
-        return ofApplication;
+        return ofApplication && !owner().node().isService();
     }
 
     /** Returns false if the timer's code waits for a thread like a task, so that it runs a little late. */

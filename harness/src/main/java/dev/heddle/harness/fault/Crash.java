@@ -40,7 +40,7 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
 
         @Override
         public ExternalAction before(Pending call, Rng rng) {
-            return new Crash(call.receiver().node().name());
+            return new Crash(call.caller().name());
         }
     };
 

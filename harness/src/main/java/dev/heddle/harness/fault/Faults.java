@@ -44,7 +44,8 @@ public final class Faults {
             SlowService.KIND,
             Outage.KIND,
             ScaleOut.KIND,
-            Shutdown.Upgrade.KIND);
+            Shutdown.Upgrade.KIND,
+            TooManyConnections.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
             Stream.of(Command.VERB, Settle.VERB, Settle.NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,

@@ -53,12 +53,13 @@ record ServiceFault(String node, int call) implements NodeAction {
         @Override
         public Action at(World world, int i, Rng rng) {
             Node node = world.nodeThatIs(true, i);
-            return node.failingCall() > 0 ? null : new ServiceFault(node.name(), rng.nextBetween(1, MAX_CALL));
+            return node.failingCall() > 0 || node.isService() ? null
+                    : new ServiceFault(node.name(), rng.nextBetween(1, MAX_CALL));
         }
 
         @Override
         public ExternalAction before(Pending call, Rng rng) {
-            return call.isServiceExchange() ? new ServiceFault(call.receiver().node().name(), 1) : null;
+            return call.isServiceExchange() ? new ServiceFault(call.caller().name(), 1) : null;
         }
     };
 

@@ -55,7 +55,7 @@ record Skew(String node, long aheadMillis) implements NodeAction {
 
     @Override
     public boolean possible(Node own) {
-        return own.skewNanos() != aheadMillis * NANOS_PER_MILLI;
+        return !own.isService() && own.skewNanos() != aheadMillis * NANOS_PER_MILLI;
     }
 
     @Override

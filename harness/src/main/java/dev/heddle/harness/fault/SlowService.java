@@ -30,6 +30,11 @@ record SlowService(String node, long millis) implements TimedNodeFault {
     }
 
     @Override
+    public boolean possible(Node own) {
+        return own.up() && !own.isService();
+    }
+
+    @Override
     public void applyTo(World world, Node own) {
         world.time().slowNextCall(own, millis * NANOS);
     }

@@ -20,6 +20,7 @@ interface TimedNodeFault extends NodeAction {
     }
 
     int NANOS = 1_000_000;
+    double LONGEST_MILLIS = 60_000;
 
     /** Returns the length in milliseconds. */
     long millis();
@@ -32,7 +33,6 @@ interface TimedNodeFault extends NodeAction {
     static FaultKind kind(
             String verb, double low, double high, long shortestMillis, Predicate<World> hasEffect, Factory factory) {
         Move move = new Move.WhileBusy(verb, low, high) {
-            private static final double LONGEST_MILLIS = 60_000;
             /** A fault at a call should outlast something, such as a lease or the interval between commits. */
             private static final long SHORTEST_AIMED_MILLIS = 3_000;
 
@@ -48,12 +48,13 @@ interface TimedNodeFault extends NodeAction {
 
             @Override
             public Action at(World world, int i, Rng rng) {
-                return draw(world.nodeThatIs(true, i), shortestMillis, rng);
+                ExternalAction fault = draw(world.nodeThatIs(true, i), shortestMillis, rng);
+                return fault.possible(world) ? fault : null;
             }
 
             @Override
             public ExternalAction before(Pending call, Rng rng) {
-                return draw(call.receiver().node(), SHORTEST_AIMED_MILLIS, rng);
+                return draw(call.caller(), SHORTEST_AIMED_MILLIS, rng);
             }
 
             private ExternalAction draw(Node node, long fromMillis, Rng rng) {
@@ -63,7 +64,8 @@ interface TimedNodeFault extends NodeAction {
         return new FaultKind(verb, new Verb(verb + " n1 3s", (form, rest) -> read(form, rest, factory)), move);
     }
 
-    private static Event read(Form form, String rest, Factory factory) {
+    /** Parses the name of a node and a length. */
+    static Event read(Form form, String rest, Factory factory) {
         int space = rest.indexOf(' ');
         if (space < 0) {
             throw form.mismatch();

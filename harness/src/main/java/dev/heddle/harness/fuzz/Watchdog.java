@@ -5,10 +5,10 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.thread.ExecutionThreads;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Detects work that makes no progress, such as a handler that does not return or a test that does not end.
@@ -112,13 +112,15 @@ public final class Watchdog {
                 () -> HookError.wrong(PROPERTY, "must be a positive duration, was '" + given + "'; " + Durations.FORM));
     }
 
-    /** Runs a wait for another worker, whose time does not count as that of the calling thread. */
-    public static boolean excusing(BooleanSupplier wait) {
-        ThreadSample.EXCUSED.add(Thread.currentThread().getId());
+    /** Runs a wait for another worker or process, whose time does not count as that of the calling thread. */
+    public static <T> T excusing(Supplier<T> wait) {
+        boolean outermost = ThreadSample.EXCUSED.add(Thread.currentThread().getId());
         try {
-            return wait.getAsBoolean();
+            return wait.get();
         } finally {
-            ThreadSample.EXCUSED.remove(Thread.currentThread().getId());
+            if (outermost) {
+                ThreadSample.EXCUSED.remove(Thread.currentThread().getId());
+            }
         }
     }
 

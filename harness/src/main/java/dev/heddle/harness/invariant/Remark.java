@@ -37,6 +37,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         REPLACED,
         /** A server that another product has replaced. Their differences can also cause a find. */
         IMITATED,
+        /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
+        SERVER,
         /** The name of a jar whose code has run without preemptions. */
         NOT_PREEMPTED,
         /** A data race that does not fail. */

@@ -82,6 +82,11 @@ public final class StepNotes {
         }
     }
 
+    /** Returns the line of the application that the calling thread runs, if notes are wanted. */
+    public Note.Site site() {
+        return wanted ? sites.get() : Note.Site.NONE;
+    }
+
     /** Adds a note whose text is known only at the end of the step. */
     public void addLazily(Supplier<Note> note) {
         notes.add(note);

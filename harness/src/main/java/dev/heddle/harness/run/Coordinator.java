@@ -164,7 +164,8 @@ public final class Coordinator implements AutoCloseable {
                 return ended(steps, strategy);
             }
             action = strategy.choose(world);
-            stuck = action == null && world.ready().isEmpty() && system.isStuck();
+            stuck = action == null && world.ready().isEmpty() && !world.network().hasServiceTraffic()
+                    && system.isStuck();
             if (action == null && (strategy.fair() || stuck || end() == ExecutionEnd.IDLE)) {
                 // Threads end with the loop, so they have to be counted now.
                 leftovers = world.census().leftovers();

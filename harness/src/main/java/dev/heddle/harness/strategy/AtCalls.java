@@ -99,13 +99,14 @@ public final class AtCalls implements Strategy {
     }
 
     private boolean strikes(Pending next) {
-        if (next == previous || next.receiver().isOnServer()) {
+        if (next == previous || next.caller().isServer()) {
             return false;
         } else if (next.isServiceExchange()) {
             double ofCommands = Math.min(1, (double) commands / callsByText.merge(next.text(), 1, Integer::sum));
             return rng.chance(disturbed.contains(next) ? SECOND_FAULT : rate * ofCommands * ofCommands);
         }
-        return next instanceof Message message && message.from().isOnServer() && messagesLeft-- > 0 && rng.chance(rate);
+        return next instanceof Message message && message.from().isOnServer() && !message.from().node().isService()
+                && messagesLeft-- > 0 && rng.chance(rate);
     }
 
     /** Draws one of the enabled faults that can hit a call. Returns null if there is none. */

@@ -13,6 +13,7 @@ import dev.heddle.harness.delivery.StepContext;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
@@ -20,11 +21,14 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.random.NodeRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -42,6 +46,7 @@ public final class Port {
     private final StepContext context;
     private final ApplicationLog log;
     private final Set<Remark> remarks = new HashSet<>();
+    private final SortedMap<String, String> servers = new TreeMap<>();
 
     Port(
             Endpoints endpoints, PendingEvents pendingEvents, ClientHistory clients, FailureTracker failures,
@@ -191,6 +196,17 @@ public final class Port {
         failures.enters();
     }
 
+    /** Reports that a request to a service, or its reply, is about to arrive. Returns true if a fault loses it. */
+    public boolean losesCall() {
+        try {
+            enters();
+            return false;
+        } catch (InjectedException lost) {
+            log.notes().add(Note.Kind.FAILED_CALL, "", "");
+            return true;
+        }
+    }
+
     /** Returns true if a handler has thrown an injected exception in this execution. */
     public boolean hasInjected() {
         return failures.hasInjected();
@@ -199,6 +215,22 @@ public final class Port {
     /** Reports an exception that left a handler. Consequences of injected faults are ignored. */
     public void failed(Failure uncaught) {
         failures.failed(uncaught);
+    }
+
+    /** Returns true if an exception is the direct result of a fault, so that {@link #failed} ignores it. */
+    public boolean isInjected(Failure uncaught) {
+        return failures.isInjected(uncaught);
+    }
+
+    /** Reports a server outside the JVM. An execution repeats only with the same major version of it. */
+    public void runsServer(String product, int majorVersion) {
+        servers.put(product, product + "-" + majorVersion);
+        remark(new Remark(Remark.Topic.SERVER, servers.get(product)));
+    }
+
+    /** Returns the servers outside the JVM that this execution has started, like {@code postgresql-15}, by product. */
+    public SortedMap<String, String> servers() {
+        return servers;
     }
 
     /** Returns false after the first fault. The target may drop messages then, and need not report them. */

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
  * One end of a TCP connection. Bytes arrive in order, or the connection is reset.
  *
  * <p>Between two nodes, each write is a message of the engine. Within a node, bytes arrive at once, as on a loopback
- * interface. They also arrive at once if one end is {@linkplain #isExternal external}, because clients and services
- * have their own latencies.
+ * interface. They also arrive at once if one end is {@linkplain #isExternal external}, because the scenario's
+ * clients have their own latencies.
  */
 public final class Connection {
 
@@ -79,13 +79,44 @@ public final class Connection {
         onChange = listener;
     }
 
-    /** Returns true for the end of a client or of a service outside of the nodes. */
+    /** Returns true for the end of a client outside of the nodes. */
     private boolean isExternal() {
         return node == null;
     }
 
     Node node() {
         return node;
+    }
+
+    /** Returns the node of the other end, or null if that end is external or does not exist. */
+    public Node peerNode() {
+        return peerNode;
+    }
+
+    /** Returns the address of the other end. */
+    public InetSocketAddress remote() {
+        return remote;
+    }
+
+    /** Observes the client's end of an accepted connection. */
+    public void tapClient(Wiretap observer) {
+        peer.tap = observer;
+    }
+
+    /** Makes this end probe a silent peer, as {@code SO_KEEPALIVE} does. */
+    public void keepAlive(int idleSeconds, int intervalSeconds, int probes) {
+        keepAlive = () -> Retransmission.Plan.ofKeepAlive(idleSeconds, intervalSeconds, probes);
+    }
+
+    /** Returns the client's node if this connection leads to a {@linkplain Node#isService service}, or else null. */
+    Node serviceClient() {
+        Node server = listeners == null ? node : peerNode;
+        return server == null || !server.isService() ? null : listeners == null ? peerNode : node;
+    }
+
+    /** Returns true if a wiretap names the requests of this connection. */
+    boolean isTapped() {
+        return tap != null || peer != null && peer.tap != null;
     }
 
     /**
@@ -99,7 +130,7 @@ public final class Connection {
     /** Asks the other node to accept the connection. The listener is looked up when the request arrives. */
     void connect(Supplier<Listener> lookup) {
         listeners = lookup;
-        send(Segment.Kind.CONNECT, NO_DATA, () -> {
+        send(Segment.Kind.CONNECT, () -> {
             Listener listener = listeners.get();
             peer = new Connection(port, peerNode, node, new Addresses(remote, local));
             peer.peer = this;
@@ -107,22 +138,35 @@ public final class Connection {
                 peer.abort();
             } else {
                 peer.established = true;
-                peer.send(Segment.Kind.ACCEPT, NO_DATA, () -> change(() -> established = !reset));
+                peer.send(Segment.Kind.ACCEPT, () -> change(() -> established = !reset));
                 listener.accepts().accept(peer);
             }
         });
     }
 
-    private void send(Segment.Kind kind, byte[] data, Runnable arrives) {
-        if (!isExternal() && peerNode != null && (kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET)) {
+    private void send(Segment.Kind kind, Runnable arrives) {
+        boolean ends = kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET;
+        if (ends && !isExternal() && peerNode != null && !isRoutineEnd(kind)) {
             StepNotes.note(Note.Kind.EVENT, () -> describeEnd(kind));
         }
+        if (kind == Segment.Kind.RESET && serviceClient() != null && !port.faultFree()) {
+            serviceClient().loseService();
+        }
+        transmit(() -> new Segment(this, kind, arrives), arrives);
+    }
+
+    private void transmit(Supplier<Segment> segment, Runnable arrives) {
         usedNanos = port.nowNanos();
         if (isExternal() || peerNode == null || peerNode == node) {
             arrives.run();
         } else if (!Segment.isOff(node)) {
-            port.send(new Segment(this, kind, data, arrives));
+            port.send(segment.get());
         }
+    }
+
+    /** Returns true for the orderly end of a connection to a service, which explanations leave out. */
+    boolean isRoutineEnd(Segment.Kind kind) {
+        return kind == Segment.Kind.CLOSE && serviceClient() != null;
     }
 
     private String describeEnd(Segment.Kind kind) {
@@ -149,7 +193,7 @@ public final class Connection {
     }
 
     /** Returns true if {@link #read} would return something other than 0, or throw. */
-    boolean isReadable() {
+    public boolean isReadable() {
         return !received.isEmpty() || inputEnded || inputShutDown || isOver();
     }
 
@@ -193,12 +237,16 @@ public final class Connection {
                 received.remove();
             }
         }
+        makeRoom(into.position() - before);
+        return into.position() - before;
+    }
+
+    private void makeRoom(int bytes) {
         boolean wasFull = unread >= WINDOW_BYTES;
-        unread -= into.position() - before;
+        unread -= bytes;
         if (wasFull && !peer.isExternal()) {
             peer.onChange.run();
         }
-        return into.position() - before;
     }
 
     /** Removes and returns all bytes that have arrived. */
@@ -206,7 +254,7 @@ public final class Connection {
         ByteBuffer all = ByteBuffer.allocate(receivedBytes());
         received.forEach(all::put);
         received.clear();
-        unread -= all.capacity();
+        makeRoom(all.capacity());
         return all.array();
     }
 
@@ -240,12 +288,18 @@ public final class Connection {
 
     /** Writes bytes even if the other end has no room for them. Does nothing if the connection has ended. */
     public void writeAll(byte[] data) {
+        writeAll(data, null);
+    }
+
+    /** @param reply the name that schedules have for these bytes of a service, or null */
+    public void writeAll(byte[] data, String reply) {
         if (data.length > 0 && established && !isOver() && !outputShutDown) {
             if (tap != null) {
                 tap.sent(data);
             }
             peer.unread += data.length;
-            send(Segment.Kind.DATA, data, () -> peer.receive(data));
+            Runnable arrives = () -> peer.receive(data);
+            transmit(() -> Segment.ofData(this, data, tap == null ? reply : tap.request(), arrives), arrives);
         }
     }
 
@@ -283,7 +337,7 @@ public final class Connection {
 
     private void sendEnd() {
         if (!reset) {
-            send(Segment.Kind.CLOSE, NO_DATA, () -> peer.change(() -> peer.inputEnded = !peer.reset));
+            send(Segment.Kind.CLOSE, () -> peer.change(() -> peer.inputEnded = !peer.reset));
         }
     }
 
@@ -310,7 +364,7 @@ public final class Connection {
         if (!reset) {
             change(() -> reset = true);
             if (peerNode != null || peer != null) {
-                send(Segment.Kind.RESET, NO_DATA, this::resetPeer);
+                send(Segment.Kind.RESET, this::resetPeer);
             }
         }
     }
@@ -336,8 +390,13 @@ public final class Connection {
         if (!established) {
             connect(listeners);
         } else {
-            send(Segment.Kind.DATA, NO_DATA, () -> peer.receive(NO_DATA));
+            send(Segment.Kind.DATA, () -> peer.receive(NO_DATA));
         }
+    }
+
+    /** Resets the connection at the other end, which has lost a request or a reply. */
+    void abortPeer() {
+        peer.abort();
     }
 
     private void resetPeer() {
@@ -347,7 +406,7 @@ public final class Connection {
     }
 
     /** Returns true if this end is closed or reset. */
-    boolean isOver() {
+    public boolean isOver() {
         return reset || closed;
     }
 }

@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 /**
  * A port that accepts connections.
  *
- * @param node null for an external service
  * @param accepts gets the listener's end of each new connection
  */
 record Listener(Node node, InetSocketAddress address, Consumer<Connection> accepts) {

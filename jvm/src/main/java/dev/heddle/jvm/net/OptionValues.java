@@ -78,10 +78,8 @@ final class OptionValues {
 
     /** Returns the schedule of keep-alive probes, or null if the socket sends none. */
     Retransmission.Plan keepAlive() {
-        int idle = get(TCP_KEEPIDLE);
-        int interval = get(TCP_KEEPINTERVAL);
         return get(SO_KEEPALIVE)
-                ? new Retransmission.Plan(idle, interval, idle + (long) interval * get(TCP_KEEPCOUNT))
+                ? Retransmission.Plan.ofKeepAlive(get(TCP_KEEPIDLE), get(TCP_KEEPINTERVAL), get(TCP_KEEPCOUNT))
                 : null;
     }
 }

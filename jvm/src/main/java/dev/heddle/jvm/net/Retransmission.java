@@ -16,7 +16,11 @@ final class Retransmission {
      *
      * @param giveUpSeconds the time at which the connection fails
      */
-    record Plan(long firstPauseSeconds, long longestPauseSeconds, long giveUpSeconds) {}
+    record Plan(long firstPauseSeconds, long longestPauseSeconds, long giveUpSeconds) {
+        static Plan ofKeepAlive(int idleSeconds, int intervalSeconds, int probes) {
+            return new Plan(idleSeconds, intervalSeconds, idleSeconds + (long) intervalSeconds * probes);
+        }
+    }
 
     private final Connection connection;
     private final Port port;

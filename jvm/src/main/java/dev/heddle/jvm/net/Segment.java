@@ -21,19 +21,39 @@ final class Segment extends Message {
     }
 
     private final Kind kind;
-    private final String httpLine;
     private final Connection sender;
     private final Runnable arrives;
+    /** The request or reply that the data begin or complete, or null if it is unknown. */
+    private String name;
+    private boolean http;
+    private boolean call;
 
-    /** @param data empty unless the kind is {@link Kind#DATA} */
-    Segment(Connection sender, Kind kind, byte[] data, Runnable arrives) {
+    Segment(Connection sender, Kind kind, Runnable arrives) {
         super(sender.endpoint(), sender.peerNode.endpoint());
         this.sender = sender;
         this.kind = kind;
         this.arrives = arrives;
+    }
+
+    /** @param name the request or reply according to a {@link Wiretap} or a service, or null */
+    static Segment ofData(Connection sender, byte[] data, String name, Runnable arrives) {
+        Segment segment = new Segment(sender, Kind.DATA, arrives);
         Matcher line = HTTP.matcher(
                 new String(data, 0, Math.min(data.length, MAX_LINE_BYTES), StandardCharsets.ISO_8859_1));
-        httpLine = !line.lookingAt() ? null : line.group(1) != null ? line.group(1) : "HTTP " + line.group(2);
+        segment.http = line.lookingAt();
+        segment.name = !segment.http ? name : line.group(1) != null ? line.group(1) : "HTTP " + line.group(2);
+        segment.call = sender.serviceClient() != null && (name != null || !sender.isTapped());
+        return segment;
+    }
+
+    @Override
+    public boolean isServiceExchange() {
+        return call;
+    }
+
+    @Override
+    public Node caller() {
+        return call ? sender.serviceClient() : super.caller();
     }
 
     /** Returns true if a node has no power, so that it neither sends nor answers. */
@@ -43,7 +63,10 @@ final class Segment extends Message {
 
     @Override
     protected void perform() {
-        if (kind == Kind.CLOSE || kind == Kind.RESET) {
+        if (call && sender.port.losesCall()) {
+            sender.abortPeer();
+            return;
+        } else if ((kind == Kind.CLOSE || kind == Kind.RESET) && !sender.isRoutineEnd(kind)) {
             String end = !sender.isEstablished() ? "has failed" : kind == Kind.RESET ? "is reset" : "is closed";
             sender.port.log().notes().add(
                     Note.Kind.ACTION, "learns that its connection with " + sender.node().name() + " " + end, "");
@@ -54,7 +77,7 @@ final class Segment extends Message {
     /** Returns a copy that has no effect, because TCP discards duplicates. */
     @Override
     protected Message copy() {
-        return new Segment(sender, kind, new byte[0], () -> {});
+        return new Segment(sender, kind, () -> {});
     }
 
     @Override
@@ -79,11 +102,11 @@ final class Segment extends Message {
     /** Returns true unless the segment begins an HTTP request or response. Explanations show only those. */
     @Override
     public boolean isInternal() {
-        return httpLine == null;
+        return !http;
     }
 
     @Override
     protected String describe() {
-        return httpLine == null ? kind.name().toLowerCase(Locale.ROOT) : httpLine;
+        return name == null ? kind.name().toLowerCase(Locale.ROOT) : name;
     }
 }

@@ -32,7 +32,7 @@ public final class TcpNetwork {
 
     private static final int FIRST_FREE_PORT = 49_152;
     private static final int FREE_PORTS = 16_000;
-    /** The second byte of the addresses of nodes, and of external services. */
+    /** The second byte of the addresses of nodes, and of the host names of services. */
     private static final int NODES = 0;
     private static final int SERVICES = 1;
 
@@ -44,6 +44,8 @@ public final class TcpNetwork {
     private final Set<Integer> usedPorts = new HashSet<>();
     private final List<Connection> connections = new ArrayList<>();
     private final Map<Integer, Supplier<Wiretap>> taps = new HashMap<>();
+    /** The node behind each address that the application has for a service. */
+    private final Map<InetSocketAddress, Node> services = new HashMap<>();
     private int freePorts;
 
     public TcpNetwork(Port port, List<Node> nodes) {
@@ -58,6 +60,7 @@ public final class TcpNetwork {
         usedPorts.clear();
         connections.clear();
         taps.clear();
+        services.clear();
         freePorts = 0;
     }
 
@@ -127,19 +130,35 @@ public final class TcpNetwork {
     }
 
     /**
-     * Lets an external service accept connections.
+     * Leads all connections for an address to a node, even while that node is down. Several services can have the same
+     * host, which may also be {@code localhost} or an IP address.
      *
-     * @param host a host name or an IP address
-     * @param accepts gets the service's end of each new connection; null to refuse all connections
+     * @param service null to refuse all connections
      */
-    public void listen(String host, int portNumber, Consumer<Connection> accepts) {
-        InetAddress address = host.matches("localhost|[0-9.]+")
+    public void route(String host, int portNumber, Node service) {
+        InetAddress known = host.matches("localhost|[0-9.]+")
                 ? new InetSocketAddress(host, portNumber).getAddress()
-                : names.computeIfAbsent(host, name -> address(name, SERVICES, names.size() + 1));
+                : resolve(host);
+        InetAddress address =
+                known != null ? known : names.computeIfAbsent(host, name -> address(name, SERVICES, names.size() + 1));
         usedPorts.add(portNumber);
-        if (accepts != null) {
-            listeners.add(new Listener(null, new InetSocketAddress(address, portNumber), accepts));
-        }
+        services.put(new InetSocketAddress(address, portNumber), service);
+    }
+
+    /**
+     * Accepts connections to a port of a node, without a socket or a thread.
+     *
+     * @param accepts gets the server's end of each new connection
+     * @return the code that frees the port
+     */
+    public Runnable listen(Node node, int portNumber, Consumer<Connection> accepts) {
+        Listener listener = new Listener(node, new InetSocketAddress(portNumber), connection -> {
+            track(connection);
+            accepts.accept(connection);
+        });
+        usedPorts.add(portNumber);
+        add(listener);
+        return () -> remove(listener);
     }
 
     /** Returns true if a node or a service has bound a port in this execution. */
@@ -184,15 +203,16 @@ public final class TcpNetwork {
     Connection connect(Node from, InetSocketAddress bound, InetSocketAddress to) {
         boolean loopback = to.getAddress().isLoopbackAddress();
         Listener known = on(to.getPort())
-                .filter(listener -> listener.address().equals(to) || loopback && listener.isWildcard())
+                .filter(listener -> listener.address().equals(to) || loopback && listener.isWildcard()
+                        && (listener.node() == from || !listener.node().isService()))
                 .min(Comparator.comparing(listener -> listener.node() != from)).orElse(null);
-        Node node = nodeAt(to.getAddress()).orElse(known == null ? null : known.node());
+        Node node = services.getOrDefault(to, nodeAt(to.getAddress()).orElse(known == null ? null : known.node()));
         InetSocketAddress local = new InetSocketAddress(loopback ? InetAddress.getLoopbackAddress() : addressOf(from),
                 bound == null ? freePort() : bound.getPort());
         Connection connection = new Connection(port, from, node, new Connection.Addresses(local, to));
         connection.tap = node != null && !from.isServer() && taps.containsKey(node.index())
                 ? taps.get(node.index()).get() : null;
-        return open(connection, () -> node == null ? known : listenerOf(node, to));
+        return open(connection, () -> listenerOf(node, to));
     }
 
     /** Observes each later connection of the application to a server, until the end of the execution. */

@@ -5,4 +5,9 @@ public interface Wiretap {
     void sent(byte[] bytes);
 
     void received(byte[] bytes);
+
+    /** Returns the name of the request that the last bytes sent have completed, or null if they completed none. */
+    default String request() {
+        return null;
+    }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.minimizer.engine;
 
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
@@ -144,7 +143,8 @@ public final class EngineExperiment implements Experiment {
                 violated.violation(),
                 timed ? Collections.nCopies(events.size(), Step.UNRELATED) : causes.steps(world, events),
                 timed || violated.liveness() ? List.of() : causes.after(events.size()),
-                causes.size() + (world.nodes().stream().anyMatch(Node::isServer) ? SERVER_START_STEPS : 0));
+                causes.size() + (world.nodes().stream().anyMatch(node -> node.isServer() && !node.isService())
+                        ? SERVER_START_STEPS : 0));
     }
 
     /** Returns the coordinator for a number of nodes, or null if the target does not support it. */

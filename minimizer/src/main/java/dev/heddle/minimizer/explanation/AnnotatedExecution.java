@@ -74,9 +74,9 @@ final class AnnotatedExecution implements StepListener {
             return created instanceof Timer timer && timer.isPeriodic();
         }
 
-        /** Returns true for an exchange with a database or a service. */
+        /** Returns true for an exchange with a journal or a service that has no node. */
         boolean external() {
-            return created instanceof Task task && task.isServiceExchange();
+            return created instanceof Task task && task.isServiceExchange() && !task.isInternal();
         }
 
         boolean protocol() {
@@ -108,7 +108,8 @@ final class AnnotatedExecution implements StepListener {
         recorder.stepped(action, world);
         List<Note> own = new ArrayList<>(world.log().notes().take());
         own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world));
-        if (world.acted() >= 0 && world.nodes().get(world.acted()).isServer()) {
+        Node acting = world.acted() < 0 ? null : world.nodes().get(world.acted());
+        if (acting != null && acting.isServer() && !acting.isService()) {
             ofServers.set(size());
             own.removeIf(note -> note.kind() != Kind.LOSS);
         }

@@ -113,6 +113,8 @@ public final class Sentences {
         String opening = handover == null ? happening(event) : ofNode ? "" : occasion(handover, actor);
         if (handover instanceof Run run && execution.has(step, Kind.FAILED_CALL)) {
             opening = '"' + run.task().replace("callback of ", "") + "\" fails on its way";
+        } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
+            opening = '"' + lost.message().text() + "\" is lost on its way from " + name(lost.message().from());
         }
         List<Note> kept = kept(done);
         String place = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::place)

@@ -7,7 +7,6 @@ import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
@@ -74,7 +73,7 @@ final class MainThread {
 
     private boolean usesLauncher() {
         return scenario.launcher != null && scenario.process(node.index()).program == null
-                && node.version() != AppVersion.OLD;
+                && node.version() != AppVersion.OLD && !node.isService();
     }
 
     @SuppressWarnings("unchecked")
@@ -90,7 +89,7 @@ final class MainThread {
         } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable thrown) {
-            if (host.isStopping() || InjectedException.causes(thrown)) {
+            if (host.isStopping() || port.isInjected(new Failure(node.index(), node.name(), thrown))) {
                 host.restart();
                 return;
             }

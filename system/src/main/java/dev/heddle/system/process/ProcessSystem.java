@@ -72,6 +72,9 @@ public final class ProcessSystem extends ScenarioSystem {
         process.loadsFrom(installation.loader());
         process.runsAlone(settings.environment);
         settings.hosts.forEach(name -> jvm.tcp().name(node, name));
+        if (node.isService()) {
+            observe(() -> jvm.tcp().route(settings.service.getHostString(), settings.service.getPort(), node));
+        }
         ProcessHost host = new ProcessHost(process, world, deployments.get(installation), cluster);
         hosts[node.index()] = host;
         routers[node.index()] = new CommandRouter(host, definition);
@@ -89,7 +92,7 @@ public final class ProcessSystem extends ScenarioSystem {
             }
         });
         jvm.becomesConcurrent();
-        long micros = world.size() == 1 ? 0 : Math.floorMod(seed, MAX_START_MICROS);
+        long micros = world.size() == 1 || node.isService() ? 0 : Math.floorMod(seed, MAX_START_MICROS);
         host.later("main", pauseNanos[node.index()] + TimeUnit.MICROSECONDS.toNanos(micros),
                 () -> servers.whenReadyFor(host, main::start));
     }

@@ -26,6 +26,8 @@ final class Servers {
         this.world = world;
         this.tcp = tcp;
         world.nodes().stream().filter(node -> scenario.process(node.index()).server).forEach(Node::markAsServer);
+        world.nodes().stream().filter(node -> scenario.process(node.index()).service != null)
+                .forEach(Node::markAsService);
         reset();
     }
 

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /** The network between the nodes and the simulated services of a scenario. */
@@ -66,11 +65,6 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
                     () -> arrived.complete(null), arrived::completeExceptionally));
         }
         return arrived;
-    }
-
-    @Override
-    public void listen(String host, int port, Consumer<Peer> accepts) {
-        jvm.tcp().listen(host, port, accepts == null ? null : connection -> accepts.accept(new ServiceEnd(connection)));
     }
 
     @Override

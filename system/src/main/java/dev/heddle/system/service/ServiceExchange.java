@@ -3,8 +3,6 @@ package dev.heddle.system.service;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.failure.InjectedException;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.function.Consumer;
 
@@ -33,14 +31,11 @@ public final class ServiceExchange extends Task {
     @Override
     protected void perform() {
         process.run(owner(), () -> {
-            try {
-                process.jvm().port().enters();
-            } catch (InjectedException lost) {
-                StepNotes.note(Note.Kind.FAILED_CALL, () -> "");
-                fails.accept(lost);
-                return;
+            if (process.jvm().port().losesCall()) {
+                fails.accept(new InjectedException());
+            } else {
+                arrives.run();
             }
-            arrives.run();
         });
     }
 

@@ -2,11 +2,12 @@ package dev.heddle.system.service;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The short names of SQL statements in schedules and stories, and their effects on a transaction. */
-final class SqlText {
+public final class SqlText {
 
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("(?s)'[^']*'|--[^\\n]*|/\\*.*?\\*/");
     private static final Pattern VERB = Pattern.compile("\\w+(?: \\w+(?=\\())?");
@@ -63,8 +64,13 @@ final class SqlText {
         return COMMENT_OR_LITERAL.matcher(sql).replaceAll(" ").replace("\"", "").toLowerCase(Locale.ROOT);
     }
 
+    /** Returns the first table that a statement names. */
+    public static Optional<String> table(String sql) {
+        return TABLE.matcher(code(sql)).results().map(table -> table.group(2)).findFirst();
+    }
+
     /** Returns the verb and the first table of a statement, such as {@code insert into event_journal}. */
-    static String summary(String sql) {
+    public static String summary(String sql) {
         String code = code(sql);
         Matcher verb = VERB.matcher(code);
         Matcher table = TABLE.matcher(code);

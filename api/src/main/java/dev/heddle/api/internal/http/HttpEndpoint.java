@@ -1,12 +1,17 @@
 package dev.heddle.api.internal.http;
 
 import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.ProcessSpec;
+import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.Hooks;
 import dev.heddle.api.service.HttpCall;
 import dev.heddle.api.service.HttpService;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.ServiceProcess;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.net.Connection;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,7 +19,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** An HTTP server outside of the nodes. Each request and each response is a call to a service. */
+/** An HTTP server on a node of its own. Its state survives the crashes of that node. */
 public final class HttpEndpoint<S> implements HttpService<S> {
 
     private static final int HTTP_PORT = 80;
@@ -47,22 +52,20 @@ public final class HttpEndpoint<S> implements HttpService<S> {
         });
     }
 
-    /** Runs code of a service without preemption. It borrows a thread of the client, but belongs to another machine. */
-    public static <T> T atomically(Supplier<T> code) {
-        SimulatedThread thread = SimulatedThread.current();
-        Runnable end = thread == null ? () -> {} : thread.withoutPreemption();
-        try {
-            return code.get();
-        } finally {
-            end.run();
+    @Override
+    public void start(ServiceContext context) {
+        state = factory.get();
+        if (responses == null) {
+            SimulatedProcess.current().jvm().tcp().route(url.getHost(), port(), null);
         }
     }
 
     @Override
-    public void start(ServiceContext context) {
-        state = factory.get();
-        context.listen(url.getHost(), port(),
-                responses == null ? null : connection -> new Exchanges(context, connection).read());
+    public List<ProcessSpec> servers() {
+        return responses == null ? List.of() : List.of(Service.node(url.getHost(), port(), () -> {
+            ServiceProcess.current(port()).listen(connection -> new Exchanges(connection)::read);
+            ServiceProcess.serveForever();
+        }));
     }
 
     private int port() {
@@ -83,14 +86,11 @@ public final class HttpEndpoint<S> implements HttpService<S> {
     private final class Exchanges {
 
         private final HttpParser parser = new HttpParser(false);
-        private final ServiceContext context;
-        private final ServiceContext.Peer connection;
+        private final Connection connection;
         private boolean busy;
 
-        Exchanges(ServiceContext context, ServiceContext.Peer connection) {
-            this.context = context;
+        Exchanges(Connection connection) {
             this.connection = connection;
-            connection.onChange(this::read);
         }
 
         void read() {
@@ -105,15 +105,12 @@ public final class HttpEndpoint<S> implements HttpService<S> {
         }
 
         private void handle(HttpMessage request) {
-            String target = request.word(0) + " " + url.getHost() + request.word(1);
             boolean head = request.word(0).equals("HEAD");
-            context.transmit(target)
-                    .thenCompose(arrived -> atomically(() -> responses.apply(state, request)))
-                    .thenCompose(response -> context.transmit("HTTP " + response.word(1) + " for " + target)
-                            .thenRun(() -> connection.writeAll(head ? response.head() : response.bytes())))
-                    .whenComplete((sent, failure) -> {
+            CompletableFuture.completedFuture(request).thenCompose(arrived -> responses.apply(state, arrived))
+                    .whenComplete((response, failure) -> {
                         busy = false;
                         if (failure == null) {
+                            connection.writeAll(head ? response.head() : response.bytes());
                             read();
                         } else {
                             connection.abort();

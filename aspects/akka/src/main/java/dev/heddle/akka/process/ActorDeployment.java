@@ -16,7 +16,9 @@ public final class ActorDeployment implements Deployment {
     /** @param overrides the settings that override the application's */
     public ActorDeployment(Definition definition, Config overrides, World world) {
         this.definition = definition;
-        configsByNode = world.nodes().stream().map(node -> new NodeConfigs(node, overrides)).toList();
+        configsByNode = world.nodes().stream()
+                .map(node -> new NodeConfigs(node, node.isService() ? ScenarioSettings.ofService() : overrides))
+                .toList();
     }
 
     @Override

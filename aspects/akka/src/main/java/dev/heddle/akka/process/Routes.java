@@ -6,17 +6,14 @@ import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
-import akka.http.javadsl.server.Directives;
 import akka.http.javadsl.server.Route;
-import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.api.internal.http.HttpEndpoint;
+import com.typesafe.config.ConfigFactory;
 import dev.heddle.api.internal.http.HttpMessage;
+import dev.heddle.jvm.SimulatedProcess;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import scala.concurrent.ExecutionContext;
 
 /** A runner for routes of Akka HTTP without a server. That library may be missing, so only this class links to it. */
 public final class Routes {
@@ -25,9 +22,10 @@ public final class Routes {
 
     private Routes() {}
 
-    /** Returns the response of a {@link Route}, which runs in the actor system of the calling node. */
+    /** Returns the response of a {@link Route}, which runs in an actor system of the calling process. */
     public static CompletionStage<HttpMessage> respond(Object route, String url, HttpMessage request) {
-        ActorSystem system = ActorHost.current().system();
+        ActorSystem system = SimulatedProcess.current().singleton(
+                Routes.class, () -> ActorSystem.create("service", ConfigFactory.defaultReference()));
         HttpRequest converted = HttpRequest.create(URI.create(url).resolve(request.word(1)).toString())
                 .withMethod(HttpMethods.lookup(request.word(0)).orElseThrow()).withEntity(request.body());
         for (Map.Entry<String, String> header : request.headers().entrySet()) {
@@ -46,15 +44,9 @@ public final class Routes {
                 }));
     }
 
-    /** Begins a route on the calling thread. The parts that follow a future run later, and are not preempted either. */
     private static CompletionStage<HttpResponse> run(Route route, HttpRequest request, ActorSystem system) {
-        Executor atomic = task -> system.dispatcher().execute(() -> HttpEndpoint.atomically(() -> {
-            task.run();
-            return null;
-        }));
         try {
-            return Directives.withExecutionContext(ExecutionContext.fromExecutor(atomic), () -> route).handler(system)
-                    .apply(request);
+            return route.handler(system).apply(request);
         } catch (Exception e) {
             return CompletableFuture.failedFuture(e);
         }

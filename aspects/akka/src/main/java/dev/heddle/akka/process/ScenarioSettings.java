@@ -68,6 +68,11 @@ public final class ScenarioSettings {
                 .withFallback(own(scenario));
     }
 
+    /** Returns the settings of a service's actor system, which is not a part of the application. */
+    static Config ofService() {
+        return ConfigFactory.parseString(QUIET + PROCESSES);
+    }
+
     private static Config own(Definition scenario) {
         return scenario.configs.stream().map(ConfigFactory::parseString)
                 .reduce(ConfigFactory.empty(), (earlier, later) -> later.withFallback(earlier));

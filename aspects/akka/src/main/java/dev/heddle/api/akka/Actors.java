@@ -73,8 +73,8 @@ public final class Actors {
     }
 
     /**
-     * Returns a service that answers with a route of Akka HTTP, which runs in the actor system of the calling node.
-     * The route is not preempted, but tasks that it passes to other executors are. Needs processes.
+     * Returns a service that answers with a route of Akka HTTP, on a node with its own actor system. The route is
+     * not preempted. Needs processes.
      *
      * @param route creates an {@code akka.http.javadsl.server.Route} for each execution
      * @throws IllegalArgumentException unless the URL is like {@code http://payments:8080}

@@ -1,0 +1,135 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.net.Connection;
+import dev.heddle.jvm.net.WaitQueue;
+import java.util.function.Function;
+
+/**
+ * A server that Heddle runs in a simulated process, with the steps, the timers and the clock of that process. It has no
+ * threads: its code runs in callbacks, which must not wait.
+ *
+ * @param owner the name that the server's steps have in schedules and explanations
+ * @param portNumber the TCP port
+ */
+public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portNumber) {
+    /** Returns the server that the calling process consists of. */
+    public static ServiceProcess current(int portNumber) {
+        SimulatedProcess process = SimulatedProcess.current();
+        return new ServiceProcess(process, process.node().endpoint(), portNumber);
+    }
+
+    /** Suspends the calling main thread for good, so that its process goes on serving. */
+    public static void serveForever() {
+        new WaitingThreads().await(() -> false, WaitQueue.FOREVER);
+    }
+
+    public Port port() {
+        return process.jvm.port;
+    }
+
+    /**
+     * Accepts connections.
+     *
+     * @param accepts returns the code that runs each time a new connection has more bytes, or has ended
+     * @return the code that frees the port
+     */
+    public Runnable listen(Function<Connection, Runnable> accepts) {
+        return process.jvm.tcp().listen(process.node(), portNumber,
+                connection -> connection.onChange(new InputWatcher(this, connection, accepts.apply(connection))));
+    }
+
+    /** Runs code in a later step, like a thread that has become runnable. */
+    public void submit(String name, Runnable code) {
+        ready(new NamedTask(owner, name, true), code);
+    }
+
+    /**
+     * Runs a part of a client's request in a later step, which the faults of calls can hit. If that part is lost, the
+     * connection is reset before the code runs.
+     */
+    public void submitFor(Connection client, String name, Runnable code) {
+        ready(new NamedTask(owner, name, true) {
+            @Override
+            public boolean isServiceExchange() {
+                return true;
+            }
+
+            @Override
+            public Node caller() {
+                return client.peerNode();
+            }
+        }, () -> {
+            if (port().losesCall()) {
+                client.peerNode().loseService();
+                client.abort();
+            }
+            code.run();
+        });
+    }
+
+    private void ready(NamedTask task, Runnable code) {
+        port().ready(task, () -> process.run(owner, code));
+    }
+
+    /** Runs code after some virtual time, unless the result is {@linkplain Port#cancel cancelled}. */
+    public Timer schedule(long delayNanos, Runnable code) {
+        Timer timer = new Timer(owner, port().nowNanos() + delayNanos) {
+            @Override
+            public boolean isInternal() {
+                return true;
+            }
+
+            @Override
+            protected void perform() {
+                process.run(owner, code);
+            }
+
+            @Override
+            protected String describe() {
+                return "wake-up";
+            }
+        };
+        port().arm(timer);
+        return timer;
+    }
+
+    /** The listener of one connection, which gives the server a step when there is something to read. */
+    private static final class InputWatcher implements Runnable {
+        private final ServiceProcess server;
+        private final Connection connection;
+        private final Runnable reader;
+        private boolean scheduled;
+
+        InputWatcher(ServiceProcess server, Connection connection, Runnable reader) {
+            this.server = server;
+            this.connection = connection;
+            this.reader = reader;
+        }
+
+        @Override
+        public void run() {
+            if (scheduled || !connection.isReadable()) {
+                return;
+            }
+            scheduled = true;
+            String name = "request-" + connection.remote().getPort();
+            if (connection.peerNode() == server.process.node()) {
+                // Bytes within a machine arrive at once, so this step stands for their way.
+                server.submitFor(connection, name, this::read);
+            } else {
+                Endpoint running = server.port().running();
+                boolean arriving = running != null && running.node() == server.process.node();
+                server.ready(new NamedTask(server.owner, name, true, arriving), this::read);
+            }
+        }
+
+        private void read() {
+            scheduled = false;
+            reader.run();
+        }
+    }
+}
