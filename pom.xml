@@ -34,6 +34,7 @@
     <module>aspects/pekko</module>
     <module>checks/story-files</module>
     <module>kafka</module>
+    <module>services/postgres</module>
     <module>raft-target</module>
     <module>examples/protocols</module>
     <module>tools/cli</module>
@@ -247,6 +248,11 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-kafka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

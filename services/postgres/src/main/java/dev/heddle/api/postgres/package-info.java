@@ -1,0 +1,2 @@
+/** A real PostgreSQL as a service of a scenario. */
+package dev.heddle.api.postgres;

@@ -1,0 +1,13 @@
+package dev.heddle.lockstep;
+
+/** The knowledge of one connection's protocol that a {@link LockstepService} needs. */
+public interface ClientProtocol {
+    /** Called when bytes have arrived. Returns false if the protocol has turned the client away by itself. */
+    boolean admits();
+
+    /** Called after each turn of the client's process. Returns the name of its output in schedules, or null. */
+    String replied(LockstepProcess process, byte[] output);
+
+    /** Returns the request that the server is working on, for an error message. */
+    String openRequest();
+}

@@ -1,0 +1,72 @@
+package dev.heddle.lockstep;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/** The client's end of a real connection to a {@link LockstepProcess}. It buffers without a limit, and never waits. */
+public final class ClientSocket {
+    /** Less output than this cannot fill the buffer of a socket. */
+    private static final int SMALL_BYTES = 2048;
+    private static final int CHUNK_BYTES = 16 * 1024;
+
+    private final SocketChannel channel;
+    private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+    private final Queue<ByteBuffer> unsent = new ArrayDeque<>();
+    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+    private boolean ending;
+
+    ClientSocket(Path address) throws IOException {
+        channel = SocketChannel.open(UnixDomainSocketAddress.of(address));
+        channel.configureBlocking(false);
+    }
+
+    /** Adds bytes that the process can read in its next turn. */
+    public void send(byte[] bytes) {
+        if (bytes.length > 0) {
+            unsent.add(ByteBuffer.wrap(bytes));
+        }
+    }
+
+    /** Lets the process read the end of the stream after all bytes. */
+    public void endOutput() {
+        ending = true;
+    }
+
+    /** Removes and returns the bytes that the process has written. */
+    public byte[] take() {
+        byte[] bytes = received.toByteArray();
+        received.reset();
+        return bytes;
+    }
+
+    /** Moves bytes in both directions. Returns true if that may let a blocked process go on. */
+    boolean transfer() {
+        int before = received.size();
+        long written = 0;
+        try {
+            while (channel.read(chunk.clear()) > 0) {
+                received.write(chunk.array(), 0, chunk.position());
+            }
+            written = unsent.isEmpty() ? 0 : channel.write(unsent.toArray(ByteBuffer[]::new));
+            unsent.removeIf(buffer -> !buffer.hasRemaining());
+            if (ending && unsent.isEmpty()) {
+                channel.shutdownOutput();
+            }
+        } catch (IOException closed) {
+            // One end has closed the connection, so nobody will read the rest.
+            unsent.clear();
+        }
+        return written > 0 || received.size() - before >= SMALL_BYTES;
+    }
+
+    /** Makes the process's writes fail, like a reset. */
+    public void close() throws IOException {
+        channel.close();
+    }
+}

@@ -1,0 +1,211 @@
+package dev.heddle.lockstep;
+
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.jvm.ServiceProcess;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.WaitingThreads;
+import dev.heddle.jvm.net.Connection;
+import dev.heddle.jvm.net.WaitQueue;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The link between a {@link ProcessTree} and a simulation. It relays each simulated connection to a real process, and
+ * turns the signals and deadlines of the processes into steps and timers.
+ */
+public final class LockstepService {
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    private final ServiceProcess host;
+    private final ProcessTree tree;
+    private final Runnable freePort;
+    private final Map<Integer, ProcessSteps> byPid = new LinkedHashMap<>();
+    private final WaitingThreads awaitingEnd = new WaitingThreads();
+    private boolean stopping;
+
+    /** Begins to accept clients for a server that has started. The server is killed when the host's process ends. */
+    public LockstepService(ServiceProcess host, ProcessTree tree, Function<Connection, ClientProtocol> protocols) {
+        this.host = host;
+        this.tree = tree;
+        host.process().releaseAtEnd(() -> RealWorld.run(tree::close));
+        freePort = host.listen(connection -> new Relay(connection, protocols.apply(connection))::forwardRequest);
+        reschedule();
+    }
+
+    /** Returns the time of a host's wall clock, in microseconds since 1970. */
+    public static long nowMicros(ServiceProcess host) {
+        return host.process().machine().wallNanos() / NANOS_PER_MICRO;
+    }
+
+    /** Sends {@code SIGINT} to the server, and suspends the calling thread until the server has ended. */
+    public void shutDown() {
+        stopping = true;
+        RealWorld.run(tree::interrupt);
+        reschedule();
+        awaitingEnd.await(tree::hasEnded, WaitQueue.FOREVER);
+    }
+
+    /** Kills the server, and resets its connections. */
+    public void kill() {
+        stopping = true;
+        RealWorld.run(tree::close);
+        byPid.values().stream().filter(steps -> steps.relay != null).forEach(steps -> steps.relay.connection.abort());
+        reschedule();
+    }
+
+    /** Returns true until the server is asked to end. */
+    public boolean isServing() {
+        return !stopping && !tree.hasEnded();
+    }
+
+    /** Runs the server's own work, and gives each process that can go on a step or a timer. */
+    private void reschedule() {
+        RealWorld.run(() -> tree.runBackground(nowMicros(host)));
+        tree.processes().forEach(this::stepsOf);
+        byPid.values().forEach(ProcessSteps::reschedule);
+        byPid.values().removeIf(steps -> steps.process.hasEnded());
+        if (tree.hasEnded()) {
+            freePort.run();
+            awaitingEnd.signal();
+            if (!stopping) {
+                throw HookError.wrong("the real server " + host.owner().name(),
+                        "has ended by itself: " + RealWorld.call(tree::lastOutput));
+            }
+        }
+    }
+
+    private ProcessSteps stepsOf(LockstepProcess process) {
+        return byPid.computeIfAbsent(process.pid(), pid -> new ProcessSteps(process));
+    }
+
+    /** The pending step and the timer of one process. */
+    private final class ProcessSteps {
+        final LockstepProcess process;
+        /** Null unless the process serves a simulated client. */
+        Relay relay;
+
+        private boolean submitted;
+        private long deadlineMicros = LockstepProcess.NEVER;
+        private Timer timer;
+
+        ProcessSteps(LockstepProcess process) {
+            this.process = process;
+        }
+
+        void reschedule() {
+            if (!submitted && !process.hasEnded() && (process.isCommitting() || process.runnable)) {
+                submitted = true;
+                if (process.isCommitting()) {
+                    host.submitFor(relay.connection, "commit", this::resume);
+                } else {
+                    host.submit("signal", this::resume);
+                }
+            }
+            long next = process.hasEnded() || submitted ? LockstepProcess.NEVER : process.deadlineMicros();
+            if (next != deadlineMicros || timer != null && !timer.armed()) {
+                Optional.ofNullable(timer).ifPresent(host.port()::cancel);
+                deadlineMicros = next;
+                timer = next == LockstepProcess.NEVER ? null
+                        : host.schedule((next - nowMicros(host)) * NANOS_PER_MICRO, this::takeTurn);
+            }
+        }
+
+        private void resume() {
+            submitted = false;
+            takeTurn();
+        }
+
+        void takeTurn() {
+            if (process.hasEnded() || submitted) {
+                return;
+            }
+            try {
+                RealWorld.run(() -> process.run(nowMicros(host)));
+            } catch (RunawayException e) {
+                kill();
+                refuse(work() + ", and " + e.getMessage(),
+                        "let the request end by itself, because no virtual time passes"
+                                + " while a server computes; if it only needs more time, set -D" + Watchdog.PROPERTY
+                                + "=60s");
+                return;
+            }
+            process.refusal().ifPresent(attempt -> refuse(work() + ", which " + attempt,
+                    "send the data through the client's connection; see docs/safety.md"));
+            if (relay != null) {
+                relay.forwardReply();
+            }
+            LockstepService.this.reschedule();
+        }
+
+        private String work() {
+            return "ran " + (relay == null ? "a background job" : relay.protocol.openRequest());
+        }
+    }
+
+    /** Rejects the execution or the running test. The server is not a part of the application, so it goes on. */
+    private static void refuse(String what, String remedy) {
+        SimulatedThread.current().refuse(what, remedy);
+    }
+
+    /** The relay between a simulated connection and its real process, which starts when the first bytes arrive. */
+    private final class Relay {
+        final Connection connection;
+        final ClientProtocol protocol;
+
+        private ProcessSteps steps;
+
+        Relay(Connection connection, ClientProtocol protocol) {
+            this.connection = connection;
+            this.protocol = protocol;
+        }
+
+        void forwardRequest() {
+            byte[] request = connection.takeBytes();
+            if (!connection.isOver() && (tree.hasEnded() || !protocol.admits() || steps == null && !connect())) {
+                connection.close();
+            }
+            if (steps == null) {
+                reschedule();
+                return;
+            }
+            ClientSocket client = steps.process.client();
+            client.send(request);
+            if (connection.isOver()) {
+                RealWorld.run(client::close);
+            } else if (connection.hasInputEnded()) {
+                client.endOutput();
+            }
+            steps.takeTurn();
+        }
+
+        private boolean connect() {
+            InetSocketAddress client = connection.remote();
+            long address = ByteBuffer.allocate(Long.BYTES).putShort((short) host.portNumber())
+                    .put(client.getAddress().getAddress(), 0, Integer.BYTES).putShort((short) client.getPort())
+                    .getLong(0);
+            RealWorld.call(() -> tree.connect(address, nowMicros(host))).ifPresent(process -> {
+                steps = stepsOf(process);
+                steps.relay = this;
+            });
+            return steps != null;
+        }
+
+        void forwardReply() {
+            byte[] reply = steps.process.client().take();
+            steps.process.configure(connection);
+            connection.writeAll(reply, protocol.replied(steps.process, reply));
+            if (stopping) {
+                connection.peerNode().loseService();
+            }
+            if (steps.process.hasEnded()) {
+                connection.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.heddle.lockstep;
+
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.jvm.SimulatedJvm;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/** Access to real files, sockets and programs from within a simulation. */
+public final class RealWorld {
+    private RealWorld() {}
+
+    /** Code that uses real resources. */
+    public interface RealCall<T> {
+        T call() throws IOException, InterruptedException;
+    }
+
+    /** Code that uses real resources, and has no result. */
+    public interface RealAction {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /**
+     * Runs code outside of the simulation. The watchdog does not count its time, so it must have a limit of its own.
+     *
+     * @throws HookError if the code throws a checked exception, which is no fault of the application
+     */
+    public static <T> T call(RealCall<T> code) {
+        return SimulatedJvm.outside(() -> Watchdog.excusing(() -> {
+            // An interrupt of the simulated thread would close real channels.
+            boolean interrupted = Thread.interrupted();
+            try {
+                return code.call();
+            } catch (IOException | InterruptedException e) {
+                throw HookError.threw("the control of a real server", e);
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }));
+    }
+
+    /** Runs code without a result; see {@link #call}. */
+    public static void run(RealAction code) {
+        call(() -> {
+            code.run();
+            return null;
+        });
+    }
+
+    /**
+     * Runs a program to its end, and returns its output.
+     *
+     * @throws IOException with that output as its message, if the program fails
+     */
+    public static String output(ProcessBuilder command) throws IOException, InterruptedException {
+        Process process = command.redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        try (InputStream printed = process.getInputStream()) {
+            String text = new String(printed.readAllBytes(), StandardCharsets.UTF_8).strip();
+            if (process.waitFor() != 0) {
+                throw new IOException(text.replaceAll("\\s*\\R\\s*", " | "));
+            }
+            return text;
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package dev.heddle.postgres;
+
+import dev.heddle.api.internal.ReadStates;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.jvm.ServiceProcess;
+import dev.heddle.lockstep.LockstepService;
+import dev.heddle.lockstep.ProcessTree;
+import dev.heddle.lockstep.RealWorld;
+import dev.heddle.lockstep.RunawayException;
+import dev.heddle.postgres.AdminSession.QueryResult;
+import dev.heddle.postgres.WireMessage.ServerError;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The queries of properties and explanations.
+ *
+ * <p>Even a {@code SELECT} changes a server: it prunes pages, which decides where later rows are stored. So these
+ * queries run in a {@linkplain ProcessTree#connectToSnapshot snapshot}. Properties run after each step, so a result is
+ * kept for as long as it cannot change.
+ */
+public final class CommittedRows {
+    /** The SQLSTATEs of a missing table, column, schema or database, which a migration may still create. */
+    private static final Pattern MISSING = Pattern.compile("42P01|42703|3F000|3D000");
+    /** The SQLSTATEs of a locked table, and of a server that accepts no session now. */
+    private static final Pattern BUSY = Pattern.compile("55P03|53300|57P03");
+    /** Matches the ways to read the clock or a sequence without calling a function. */
+    private static final Pattern UNSTORED =
+            Pattern.compile("(?i)current_(date|time)|localtime|last_value|'(now|today|tomorrow|yesterday)'");
+    private static final Pattern FUNCTION = Pattern.compile("(\\w+)\"?\\(");
+    /** Selects the functions that may read more than committed rows. Most stable built-in ones only read settings. */
+    private static final String UNSTORED_FUNCTIONS =
+            "SELECT FROM pg_proc WHERE proname = ANY ('{%s}') AND provolatile <> 'i'"
+                    + " AND (provolatile = 'v' OR pronamespace <> 'pg_catalog'::regnamespace"
+                    + " OR proname ~ '^(now|age|pg_.*|txid_.*|.*_timestamp)$')";
+
+    private final ProcessTree server;
+    private final ServiceProcess host;
+    private final Map<DatabaseQuery, CachedResult> results = new HashMap<>();
+    /** True for the queries whose results depend only on committed rows. */
+    private final Map<DatabaseQuery, Boolean> stored = new HashMap<>();
+    private AdminSession session;
+
+    private record DatabaseQuery(String database, String sql) {}
+
+    private record CachedResult(QueryResult result, long commits, long turns, long micros) {}
+
+    /**
+     * A statement that waits for a lock.
+     *
+     * @param holders the process ids of the sessions that hold the lock, or are ahead in its queue
+     */
+    record LockWait(String sql, List<?> holders) {}
+
+    CommittedRows(ProcessTree server, ServiceProcess host) {
+        this.server = server;
+        this.host = host;
+    }
+
+    /** Returns the {@link #rows} of a query that is known to read nothing but tables. */
+    public List<List<Object>> storedRows(String database, String sql) {
+        stored.put(new DatabaseQuery(database, sql), true);
+        return rows(database, sql);
+    }
+
+    /**
+     * Returns the rows of a query.
+     *
+     * @throws ReadStates.NodeDownException if the query cannot run now, but may run later
+     * @throws HookError if the query is invalid
+     */
+    public List<List<Object>> rows(String database, String sql) {
+        DatabaseQuery query = new DatabaseQuery(database, sql);
+        CachedResult cached = results.get(query);
+        if (cached == null || !isCurrent(cached, query)) {
+            cached = new CachedResult(evaluate(query), server.commits(), server.turns(),
+                    LockstepService.nowMicros(host));
+            results.put(query, cached);
+        }
+        if (cached.result.error().isPresent()) {
+            throw new ReadStates.NodeDownException(List.of(),
+                    "the query '" + sql + "' fails: " + cached.result.error().get());
+        }
+        return cached.result.rows();
+    }
+
+    private boolean isCurrent(CachedResult cached, DatabaseQuery query) {
+        if (fails(cached.result, BUSY)) {
+            return cached.turns == server.turns();
+        }
+        return stored.getOrDefault(query, true)
+                ? cached.commits == server.commits()
+                : cached.turns == server.turns() && cached.micros == LockstepService.nowMicros(host);
+    }
+
+    private QueryResult evaluate(DatabaseQuery query) {
+        QueryResult result = run(query.database, query.sql);
+        if (result.error().isEmpty()) {
+            stored.computeIfAbsent(query, this::readsOnlyTables);
+        } else if (!fails(result, MISSING) && !fails(result, BUSY)) {
+            throw HookError.wrong("the query '" + query.sql + "' of a property", "has failed: " + result.error().get());
+        }
+        if (!fails(result, BUSY)) {
+            host.port().remark(new Remark(result.error().isEmpty() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
+                    "the query '" + query.sql + "', which names a table or a column that never existed"));
+        }
+        return result;
+    }
+
+    private static boolean fails(QueryResult result, Pattern states) {
+        return result.error().map(ServerError::sqlState).filter(states.asMatchPredicate()).isPresent();
+    }
+
+    /** Looks at the query's plan, because a view may hide a call of {@code now()}. */
+    private boolean readsOnlyTables(DatabaseQuery query) {
+        QueryResult plan = run(query.database, "EXPLAIN (VERBOSE, COSTS OFF) " + query.sql);
+        String text = query.sql + plan.rows();
+        String functions = FUNCTION.matcher(text).results().map(call -> call.group(1)).collect(Collectors.joining(","));
+        return plan.error().isEmpty() && !UNSTORED.matcher(text).find()
+                && (functions.isEmpty()
+                        || run(query.database, UNSTORED_FUNCTIONS.formatted(functions)).rows().isEmpty());
+    }
+
+    /** Returns the wait of a session, if it waits for a lock. */
+    Optional<LockWait> lockWait(String database, int pid) {
+        return run(database, "SELECT query, pg_blocking_pids(pid) FROM pg_stat_get_activity(" + pid + ")").rows()
+                .stream()
+                .map(row -> new LockWait((String) row.get(0), (List<?>) row.get(1)))
+                .filter(wait -> !wait.holders.isEmpty())
+                .findFirst();
+    }
+
+    private QueryResult run(String database, String sql) {
+        try {
+            return RealWorld.call(() -> {
+                if (session == null || !session.isUsable() || !session.database.equals(database)) {
+                    session = new AdminSession(server.connectToSnapshot(), database);
+                }
+                return session.query(sql, LockstepService.nowMicros(host));
+            });
+        } catch (RunawayException e) {
+            throw HookError.wrong("the query '" + sql + "' of a property", "does not end: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.heddle.postgres;
+
+import dev.heddle.jvm.SimulatedJvm;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The state in which a server begins.
+ *
+ * @param scripts the texts that {@code psql} runs in the new database, in this order
+ * @param settings entries of {@code postgresql.conf}; those that {@linkplain #isFixed are fixed} are ignored
+ */
+public record DatabaseSetup(String database, Credentials owner, List<String> scripts, Map<String, String> settings) {
+    /**
+     * The login of a superuser.
+     *
+     * @param user empty to accept any name as a superuser
+     * @param password empty to check no passwords
+     */
+    public record Credentials(String user, String password) {
+        public Credentials {
+            Objects.requireNonNull(user, "user");
+            Objects.requireNonNull(password, "password");
+        }
+    }
+
+    /** Returns an empty database that accepts any user. */
+    public static DatabaseSetup of(String database) {
+        return new DatabaseSetup(database, new Credentials("", ""), List.of(), Map.of());
+    }
+
+    /** Returns true if Heddle has to control a setting. */
+    public static boolean isFixed(String setting) {
+        return Postmaster.FIXED.containsKey(setting.toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * Returns the text of a resource, or else of a real file.
+     *
+     * @throws IllegalArgumentException if there is neither
+     */
+    public static String readScript(String name, ClassLoader loader) {
+        return SimulatedJvm.outside(() -> {
+            try (InputStream resource = loader.getResourceAsStream(name.replaceFirst("^(classpath:)?/?", ""))) {
+                return new String(resource != null ? resource.readAllBytes() : Files.readAllBytes(Path.of(name)),
+                        StandardCharsets.UTF_8);
+            } catch (IOException e) {
+                throw new IllegalArgumentException("cannot read the SQL script '" + name + "'; name a resource on the"
+                        + " class path, or a file relative to the working directory", e);
+            }
+        });
+    }
+
+    public DatabaseSetup withOwner(Credentials other) {
+        return new DatabaseSetup(database, other, scripts, settings);
+    }
+
+    public DatabaseSetup withScript(String text) {
+        return new DatabaseSetup(database, owner, Stream.concat(scripts.stream(), Stream.of(text)).toList(), settings);
+    }
+
+    public DatabaseSetup withSetting(String name, String value) {
+        Map<String, String> all = new TreeMap<>(settings);
+        all.put(name.toLowerCase(Locale.ROOT), Objects.requireNonNull(value, name));
+        return new DatabaseSetup(database, owner, scripts, all);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.heddle.postgres;
+
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.lockstep.LockstepProcess;
+import dev.heddle.lockstep.ProcessTree;
+import dev.heddle.lockstep.RunawayException;
+import dev.heddle.lockstep.ServerDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** The creation of a database and its owner, and the run of the user's scripts, with the real {@code psql}. */
+final class InitScripts {
+    /** The owner's password is stored with MD5, because SCRAM would cost thousands of hashes for each connection. */
+    private static final String CREATION = """
+            SET password_encryption = md5;
+            SET client_min_messages = error;
+            SELECT format('CREATE ROLE %I', :'user') WHERE :'user' <> current_user \\gexec
+            ALTER ROLE :"user" SUPERUSER LOGIN PASSWORD :'password';
+            SELECT format('CREATE DATABASE %I OWNER %I STRATEGY file_copy', :'database', :'user')
+                WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'database') \\gexec
+            """;
+
+    private final PostgresPrograms programs;
+    private final ServerDirectory directory;
+    private final ProcessTree server;
+    private final List<LockstepProcess> background;
+    private long nowMicros;
+
+    InitScripts(PostgresPrograms programs, ServerDirectory directory, ProcessTree server, long nowMicros) {
+        this.programs = programs;
+        this.directory = directory;
+        this.server = server;
+        this.nowMicros = nowMicros;
+        background = server.processes();
+    }
+
+    /** @throws HookError if a script fails */
+    void runAndShutDown(DatabaseSetup setup) throws IOException, InterruptedException {
+        String user = setup.owner().user().isEmpty() ? Postmaster.ADMIN : setup.owner().user();
+        run("the creation of the database " + setup.database(),
+                variable("user", user) + variable("database", setup.database())
+                        + variable("password", setup.owner().password()) + CREATION,
+                Postmaster.ADMIN, Postmaster.ADMIN);
+        for (int i = 0; i < setup.scripts().size(); i++) {
+            run("script " + (i + 1) + " of the database " + setup.database(), setup.scripts().get(i), user,
+                    setup.database());
+        }
+        server.interrupt();
+        server.runBackground(nowMicros);
+    }
+
+    private static String variable(String name, String value) {
+        return "\\set " + name + " '" + value.replace("\\", "\\\\").replace("'", "''").replace("\n", "\\n") + "'\n";
+    }
+
+    private void run(String name, String script, String user, String database)
+            throws IOException, InterruptedException {
+        Path input = Files.writeString(Files.createTempFile(directory.path().getParent(), "script", ".sql"), script);
+        Path errors = Files.createTempFile(directory.path().getParent(), "script", ".log");
+        ProcessBuilder command =
+                new ProcessBuilder(programs.command("psql", "--no-psqlrc", "--set=ON_ERROR_STOP=1", "--file=-"))
+                        .redirectInput(input.toFile()).redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(errors.toFile());
+        command.environment().keySet().removeIf(variable -> variable.startsWith("PG"));
+        command.environment()
+                .putAll(Map.of("PGHOST", directory.path().toString(), "PGPORT", Postmaster.FIXED.get("port"),
+                        "PGUSER", user, "PGDATABASE", database, "PGCLIENTENCODING", "UTF8", "PGOPTIONS",
+                        "-c client_min_messages=error",
+                        "LC_ALL", "C"));
+        Process psql = command.start();
+        try {
+            for (boolean ended = false; !ended; serve()) {
+                ended = psql.waitFor(1, TimeUnit.MILLISECONDS);
+            }
+            if (psql.exitValue() != 0) {
+                throw HookError.wrong(name, "has failed: "
+                        + Files.readString(errors).strip().replace("psql:<stdin>:", "line ").replaceAll("\\s+", " "));
+            }
+        } catch (RunawayException e) {
+            throw HookError.wrong(name, "does not end: " + e.getMessage() + "; raise -D" + Watchdog.PROPERTY);
+        } finally {
+            psql.destroy();
+            Files.delete(input);
+            Files.delete(errors);
+        }
+    }
+
+    /** Gives each process a turn. The clock advances only if the script sleeps, so real time does not show. */
+    private void serve() throws IOException {
+        for (LockstepProcess process : server.processes()) {
+            process.run(nowMicros);
+        }
+        server.runBackground(nowMicros);
+        nowMicros = server.processes().stream().filter(process -> !background.contains(process))
+                .mapToLong(LockstepProcess::timeoutMicros).filter(micros -> micros != LockstepProcess.NEVER).min()
+                .orElse(nowMicros);
+    }
+}

@@ -1,0 +1,170 @@
+package dev.heddle.postgres;
+
+import dev.heddle.api.internal.ReadStates;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.ServiceProcess;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.net.Connection;
+import dev.heddle.lockstep.ClientProtocol;
+import dev.heddle.lockstep.LockstepProcess;
+import dev.heddle.lockstep.LockstepService;
+import dev.heddle.lockstep.ProcessTree;
+import dev.heddle.lockstep.RealWorld;
+import dev.heddle.lockstep.ServerDirectory;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** One PostgreSQL server in one execution. Its data survive restarts. */
+public final class PostgresServer {
+    /** The name under which schedules record the version. */
+    public static final String PRODUCT = "postgresql";
+
+    private final DatabaseSetup setup;
+    /** The users that exist, if the server accepts any name. */
+    private final Set<String> users = new HashSet<>(Set.of(Postmaster.ADMIN));
+    /** The node of each session's client, by the id of its process. */
+    private final Map<Integer, String> clients = new HashMap<>();
+    private ServerDirectory directory;
+    private ServiceProcess host;
+    private ProcessTree tree;
+    private LockstepService service;
+    private CommittedRows reader;
+
+    public PostgresServer(DatabaseSetup setup) {
+        this.setup = setup;
+    }
+
+    /**
+     * Returns the major version of the server on this machine.
+     *
+     * @throws HookError if there is none
+     */
+    public static int majorVersion() {
+        return RealWorld.call(DataDirectories::shared).programs.majorVersion();
+    }
+
+    /**
+     * Starts the server, or restarts it with the data that it has left. Takes no virtual time.
+     *
+     * @throws HookError if PostgreSQL is missing, or the setup is invalid
+     */
+    public void boot(ServiceProcess newHost) {
+        host = newHost;
+        SimulatedJvm jvm = host.process().jvm();
+        if (directory == null) {
+            long beginNanos = jvm.background().machine().wallNanos() - (host.port().nowNanos() - World.EPOCH_NANOS);
+            directory = RealWorld
+                    .call(() -> DataDirectories.shared().open(setup, TimeUnit.NANOSECONDS.toMicros(beginNanos)));
+            jvm.background().releaseAtEnd(() -> RealWorld.run(directory::close));
+        }
+        long seed = host.port().random().nextLong();
+        tree = RealWorld.call(() -> Postmaster.start(directory, setup, seed, LockstepService.nowMicros(host)));
+        clients.clear();
+        reader = new CommittedRows(tree, host);
+        service = new LockstepService(host, tree, ClientSession::new);
+        host.process().node().limitConnections();
+        host.port().runsServer(PRODUCT, majorVersion());
+        host.port().remark(new Remark(Remark.Topic.SOUGHT,
+                "PostgreSQL's replicas, failover and loss of data in a power loss (not simulated)"));
+    }
+
+    /** Ends all sessions as {@code pg_ctl stop} does, and suspends the calling thread until the server has ended. */
+    public void shutDown() {
+        service.shutDown();
+    }
+
+    /** Kills the server, and resets its connections. */
+    public void kill() {
+        service.kill();
+    }
+
+    /** Returns the reader for properties. Ends the evaluation of the calling property if the server is down. */
+    public CommittedRows reader() {
+        if (service == null || !service.isServing()) {
+            throw new ReadStates.NodeDownException(List.of(), "PostgreSQL is not running");
+        }
+        return reader;
+    }
+
+    private void createUser(String name) throws IOException {
+        long nowMicros = LockstepService.nowMicros(host);
+        LockstepProcess backend = tree.connect(ProcessTree.LOCAL_CLIENT, nowMicros).orElseThrow();
+        // An error means that a script has created the user, or shows again in the client's own login.
+        new AdminSession(backend, Postmaster.ADMIN)
+                .query("SET default_transaction_read_only = off; COMMIT; CREATE ROLE \""
+                        + name.replace("\"", "\"\"") + "\" SUPERUSER LOGIN", nowMicros);
+        backend.client().endOutput();
+        if (!backend.hasEnded()) {
+            backend.run(nowMicros);
+        }
+    }
+
+    /** The server's view of one client. */
+    private final class ClientSession implements ClientProtocol {
+        private final Connection connection;
+        private final SqlRequests requests;
+        private final SqlNotes notes;
+        private boolean admitted;
+
+        ClientSession(Connection connection) {
+            this.connection = connection;
+            requests = new SqlRequests(host.port().log().notes());
+            notes = new SqlNotes(requests, host.port().log().notes(), clientName());
+            connection.tapClient(requests);
+        }
+
+        private String clientName() {
+            Node client = connection.peerNode();
+            return client == host.process().node() ? "session " + (clients.size() + 1) : client.name();
+        }
+
+        @Override
+        public boolean admits() {
+            if (admitted || requests.user().isEmpty() || !service.isServing()) {
+                return true;
+            } else if (host.port().nowNanos() < host.process().node().fullUntilNanos()) {
+                byte[] rejection =
+                        WireMessage.encode('E', "SFATAL\0VFATAL\0C53300\0Msorry, too many clients already\0\0");
+                connection.peerNode().loseService();
+                connection.writeAll(rejection, notes.replied(rejection));
+                return false;
+            } else if (setup.owner().user().isEmpty() && users.add(requests.user())) {
+                RealWorld.run(() -> createUser(requests.user()));
+            }
+            admitted = true;
+            return true;
+        }
+
+        @Override
+        public String replied(LockstepProcess backend, byte[] output) {
+            clients.put(backend.pid(), notes.client);
+            if (requests.commitsPrepared()) {
+                tree.committed();
+            }
+            String name = notes.replied(output);
+            if (backend.isCommitting()) {
+                notes.committing();
+            } else if (backend.hasEnded()) {
+                notes.ended();
+            } else if (host.port().log().notes().areWanted() && !requests.open.isEmpty() && service.isServing()) {
+                RealWorld.run(() -> tree.runBackground(LockstepService.nowMicros(host)));
+                reader.lockWait(setup.database(), backend.pid()).ifPresent(wait -> notes.waits(wait.sql(),
+                        wait.holders().stream().map(pid -> clients.getOrDefault(pid, "the server")).toList()));
+            }
+            return name;
+        }
+
+        @Override
+        public String openRequest() {
+            return requests.open.stream().map(SqlStatement::quoted).collect(Collectors.joining(", "));
+        }
+    }
+}

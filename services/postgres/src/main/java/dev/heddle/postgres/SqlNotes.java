@@ -1,0 +1,169 @@
+package dev.heddle.postgres;
+
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.postgres.WireMessage.MessageStream;
+import dev.heddle.system.service.SqlText;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The reader of a server's replies to one client. It matches them with their statements, and tells explanations. */
+final class SqlNotes {
+    private static final int MAX_ROWS = 3;
+    private static final int MAX_ROW_LENGTH = 60;
+    /** Matches the summaries of the statements that drivers and pools send by themselves. */
+    private static final Pattern ROUTINE = Pattern.compile("begin|start|set|show|empty statement");
+    private static final Pattern NO_ROW = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* 0");
+
+    /** The name of the client in explanations. */
+    final String client;
+
+    private final SqlRequests requests;
+    private final StepNotes notes;
+    private final MessageStream stream = new MessageStream();
+    /** The first rows of the current statement, and the number of all. */
+    private final List<String> rows = new ArrayList<>();
+    private int rowCount;
+    /** The number of batches that the server has finished, and the last one that has stopped before its commit. */
+    private int batch;
+    private int committingBatch = -1;
+    private SqlStatement waiting;
+    private boolean inTransaction;
+    private String reply;
+
+    SqlNotes(SqlRequests requests, StepNotes notes, String client) {
+        this.requests = requests;
+        this.notes = notes;
+        this.client = client;
+    }
+
+    /** Reads the server's output. Returns its name in schedules, or null if it completes no statement. */
+    String replied(byte[] output) {
+        reply = null;
+        // The refusal of encryption is a single byte without a length.
+        stream.add(batch == 0 && output.length == 1 ? new byte[0] : output);
+        for (WireMessage message = stream.next(true); message != null; message = stream.next(true)) {
+            read(message);
+        }
+        return reply;
+    }
+
+    private void read(WireMessage message) {
+        Optional<SqlStatement> running = first(requests.open);
+        switch (message.type()) {
+            case '1' -> requests.unparsed.poll();
+            case 't' -> first(requests.undescribed)
+                    .ifPresent(described -> described.parsed().parameterTypes = message.list(message.body()::getInt));
+            case 'T' -> first(requests.undescribed).map(described -> requests.undescribed.remove()).or(() -> running)
+                    .ifPresent(described -> described.parsed().columnTypes = message.columnTypes());
+            case 'n' -> requests.undescribed.poll();
+            case 'D' -> running.ifPresent(statement -> addRow(statement, message));
+            case 'C', 'I', 's' -> running.ifPresent(statement -> completed(requests.open.remove(), message.string()));
+            case 'E' -> failed(running.or(() -> first(requests.unparsed)), message.error());
+            case 'Z' -> {
+                inTransaction = message.body().get() == 'T';
+                requests.finish(batch++);
+            }
+            default -> {}
+        }
+    }
+
+    private Optional<SqlStatement> first(Deque<SqlStatement> queue) {
+        return Optional.ofNullable(queue.peek()).filter(statement -> statement.batch() == batch);
+    }
+
+    private void addRow(SqlStatement statement, WireMessage row) {
+        if (notes.areWanted() && rowCount++ < MAX_ROWS) {
+            rows.add("(" + Excerpt.of(String.join(", ", statement.columns(row)), MAX_ROW_LENGTH) + ")");
+        }
+    }
+
+    private void completed(SqlStatement statement, String tag) {
+        String summary = statement.parsed().summary;
+        reply = "result of " + summary;
+        if (notes.areWanted() && !ROUTINE.matcher(summary).matches()) {
+            boolean commits = committingBatch == batch;
+            note(tag.startsWith("SELECT") && !commits && !table(statement).isEmpty() ? Note.Kind.READ
+                    : Note.Kind.ACTION,
+                    (commits ? "commits " : "runs ") + forClient(statement) + outcome(summary, tag), statement);
+        }
+        forgetRows();
+    }
+
+    private String outcome(String summary, String tag) {
+        if (rowCount > 0 || tag.equals("SELECT 0")) {
+            return ", which returns " + (rowCount == 0 ? "no row" : String.join(", ", rows))
+                    + (rowCount > MAX_ROWS ? " and " + Quantity.of(rowCount - MAX_ROWS, "more row") : "");
+        } else if (summary.equals("commit") && tag.equals("ROLLBACK")) {
+            return ", which rolls back the failed transaction";
+        }
+        return NO_ROW.matcher(tag).matches() ? ", which changes no row" : "";
+    }
+
+    private void failed(Optional<SqlStatement> failing, WireMessage.ServerError error) {
+        failing.ifPresentOrElse(statement -> {
+            reply = "result of " + statement.parsed().summary;
+            if (notes.areWanted()) {
+                note(Note.Kind.EVENT, "rejects " + forClient(statement) + ": " + error, statement);
+            }
+        }, () -> notes.add(Note.Kind.EVENT, "reports to " + client + ": " + error, ""));
+        forgetRows();
+    }
+
+    private void forgetRows() {
+        rows.clear();
+        rowCount = 0;
+    }
+
+    /** Called when the statements of a batch have run, and only their automatic commit is left. */
+    void committing() {
+        if (notes.areWanted() && committingBatch != batch) {
+            requests.open.stream().filter(statement -> statement.batch() == batch)
+                    .forEach(statement -> note(Note.Kind.ACTION, "runs " + forClient(statement), statement));
+        }
+        committingBatch = batch;
+    }
+
+    /**
+     * Called after each turn in which the session waits for a lock.
+     *
+     * @param sql the beginning of the waiting statement
+     * @param holders the names of the clients that it waits for
+     */
+    void waits(String sql, List<String> holders) {
+        SqlStatement statement = requests.open.stream().filter(one -> one.parsed().sql.startsWith(sql)).findFirst()
+                .orElse(requests.open.element());
+        if (statement != waiting) {
+            waiting = statement;
+            note(Note.Kind.EVENT, "blocks " + forClient(statement) + " behind a lock of " + holders.stream().distinct()
+                    .map(holder -> holder.equals(client) ? "another session of " + holder : holder)
+                    .collect(Collectors.joining(" and ")), statement);
+        }
+    }
+
+    /** Called when the session has ended. */
+    void ended() {
+        if (inTransaction && requests.open.isEmpty()) {
+            notes.add(Note.Kind.ACTION, "ends a session of " + client + ", which rolls back its transaction", "");
+        }
+    }
+
+    private String forClient(SqlStatement statement) {
+        return statement.quoted() + " for " + client;
+    }
+
+    private static String table(SqlStatement statement) {
+        return SqlText.table(statement.parsed().sql).map(name -> Note.TABLE + name).orElse("");
+    }
+
+    private void note(Note.Kind kind, String text, SqlStatement statement) {
+        Note note = new Note(kind, text, table(statement), statement.site());
+        notes.addLazily(() -> note);
+    }
+}
