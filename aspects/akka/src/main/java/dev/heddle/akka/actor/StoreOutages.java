@@ -3,20 +3,20 @@ package dev.heddle.akka.actor;
 import akka.pattern.CircuitBreakerOpenException;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Remark;
-import java.sql.SQLException;
+import dev.heddle.harness.invariant.SqlErrors;
 import java.sql.SQLTransientConnectionException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The failures by which a real persistence plugin reacts to faults. A correct application cannot avoid them. */
 final class StoreOutages {
     private static final Set<String> TYPED_WRAPPERS = Set.of("JournalFailureException", "DurableStateStoreException");
-    /** The SQLSTATEs of a broken connection, and of a wait for a lock that has failed. */
-    private static final Pattern OUTAGE_STATES = Pattern.compile("08...|40001|HYT00");
+    private static final Set<String> TIMEOUTS = Set.of("RecoveryTimedOut", "R2dbcTimeoutException");
+    /** The SQLSTATEs of a conflict with another transaction, and of the timeouts of locks, statements and sessions. */
+    private static final Pattern OUTAGE_STATES = Pattern.compile("40001|40P01|HYT00|55P03|57014|25P0[34]|57P05");
     private static final String DUPLICATE_KEY = "23505";
 
     private StoreOutages() {}
@@ -33,12 +33,12 @@ final class StoreOutages {
     static boolean excuse(Throwable failure, Consumer<Remark> remarks) {
         if (isOutage(failure)) {
             return true;
-        } else if (hasState(failure, DUPLICATE_KEY::equals)) {
+        } else if (SqlErrors.hasState(failure, DUPLICATE_KEY::equals)) {
             // A write may commit after it has timed out and its actor has recovered.
             remarks.accept(new Remark(Remark.Topic.SOUGHT,
                     "a duplicate key in a journal or store was blamed on a fault (two writers would also cause it)"));
             return true;
-        } else if (hasState(failure, Objects::isNull)) {
+        } else if (SqlErrors.hasState(failure, Objects::isNull)) {
             // A pool gives no state if it has closed the connection.
             remarks.accept(new Remark(Remark.Topic.SOUGHT,
                     "an SQLException without an SQLSTATE in a journal or store was blamed on a fault"));
@@ -50,13 +50,9 @@ final class StoreOutages {
     private static boolean isOutage(Throwable failure) {
         return CauseChain.anyMatch(failure, cause -> cause instanceof TimeoutException
                 || cause instanceof CircuitBreakerOpenException
-                || cause.getClass().getSimpleName().equals("RecoveryTimedOut")
+                || TIMEOUTS.contains(cause.getClass().getSimpleName())
                 || cause instanceof SQLTransientConnectionException)
-                || hasState(failure, state -> state != null && OUTAGE_STATES.matcher(state).matches());
-    }
-
-    private static boolean hasState(Throwable failure, Predicate<String> test) {
-        return CauseChain.anyMatch(failure,
-                cause -> cause instanceof SQLException sql && test.test(sql.getSQLState()));
+                || SqlErrors.meansUnavailable(failure)
+                || SqlErrors.hasState(failure, state -> state != null && OUTAGE_STATES.matcher(state).matches());
     }
 }

@@ -9,9 +9,7 @@ import dev.heddle.akka.persistence.Plugins;
 import dev.heddle.akka.persistence.Queries;
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.system.service.R2dbcUrls;
 import dev.heddle.system.service.ServiceCalls;
-import java.util.Map;
 
 /**
  * The methods that the advice on Akka Persistence and on leases calls. The methods that create a plugin or a lease
@@ -92,17 +90,17 @@ public final class DatabaseAdvice {
             return false;
         }
         String factory = plugin + ".use-connection-factory";
-        if (all.hasPath(factory) && all.hasPath(all.getString(factory))) {
-            Map<String, Object> options = all.getObject(all.getString(factory)).unwrapped();
-            return ServiceCalls.hasDatabase(options.get("url") instanceof String url && !url.isBlank()
-                    ? R2dbcUrls.toJdbc(url)
-                    : R2dbcUrls.toJdbc(options::get));
-        }
         String shared = plugin + ".use-shared-db";
         String pool = all.hasPath(shared) ? all.getString(shared) : "";
-        String path = pool.isEmpty() ? plugin : SHARED_POOLS + pool;
+        String path = all.hasPath(factory) ? all.getString(factory) : pool.isEmpty() ? plugin : SHARED_POOLS + pool;
         return all.hasPath(path) && all.getConfig(path).entrySet().stream().anyMatch(
-                setting -> setting.getValue().unwrapped() instanceof String url && ServiceCalls.hasDatabase(url));
+                setting -> setting.getValue().unwrapped() instanceof String value && namesDatabase(value));
+    }
+
+    /** Returns true for the URL of the scenario's H2, and for a URL or driver of PostgreSQL if such a server runs. */
+    private static boolean namesDatabase(String value) {
+        return ServiceCalls.hasDatabase(value)
+                || value.contains("postgres") && ActorHost.current().jvm().port().servers().containsKey("postgresql");
     }
 
     /** Tells the user that a plugin is not tested, unless the plugin is only a placeholder. */
