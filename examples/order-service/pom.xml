@@ -75,12 +75,6 @@
       <version>42.7.10</version>
     </dependency>
     <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <version>2.3.232</version>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-pekko</artifactId>
       <scope>test</scope>
@@ -88,6 +82,11 @@
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-kafka</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-postgres</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -8,7 +8,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.States;
 import dev.heddle.api.kafka.Kafka;
-import dev.heddle.api.service.H2Database;
+import dev.heddle.api.postgres.Postgres;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -16,14 +16,13 @@ import java.util.function.Function;
 /** Three nodes of the order service and two of billing, with their database and a broker. */
 public final class OrderServiceScenario {
     private static final Duration RECOVERY = Duration.ofMinutes(3);
-    private static final String SCHEMA = "RUNSCRIPT FROM 'classpath:schema/postgres/postgres-create-schema.sql';"
-            + "RUNSCRIPT FROM 'classpath:schema.sql'";
 
     private OrderServiceScenario() {}
 
     static Scenario scenario(Setup setup) {
         var kafka = Kafka.at("kafka:9092").topic("orders", 2);
-        var database = H2Database.at("jdbc:postgresql://db:5432/shop", SCHEMA);
+        var database = Postgres.at("jdbc:postgresql://db:5432/shop").user("shop", "secret")
+                .script("schema/postgres/postgres-create-schema.sql").script("schema.sql");
         var shops = Scenario.nodes(3, i -> shop("shop" + i, setup));
         var billing = Scenario.nodes(2, i -> billing("billing" + i, setup));
         Function<States, List<Object>> billed =
