@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>heddle-check-databases</artifactId>
-  <name>Heddle: checks of the shared database</name>
+  <name>Heddle: checks of database clients</name>
   <!-- Not bundled in heddle.jar. Tested like a user's project. -->
   <properties>
     <test.tier>any() | none()</test.tier>
@@ -21,6 +21,10 @@
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-pekko</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-postgres</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -66,6 +70,21 @@
       <groupId>io.r2dbc</groupId>
       <artifactId>r2dbc-pool</artifactId>
       <version>1.0.2.RELEASE</version>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-database-postgresql</artifactId>
+      <version>11.7.2</version>
+    </dependency>
+    <dependency>
+      <groupId>org.liquibase</groupId>
+      <artifactId>liquibase-core</artifactId>
+      <version>4.33.0</version>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-pg-client</artifactId>
+      <version>4.5.10</version>
     </dependency>
   </dependencies>
 </project>

@@ -6,7 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.heddle.Heddle;
 import dev.heddle.api.Fault;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.service.H2Database;
+import dev.heddle.api.postgres.Postgres;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -70,9 +70,9 @@ class JdbcPluginTest {
                 .uses(database()).clientsSend("/user/word", rng -> "a").tolerates(Fault.SLOW_SERVICE));
     }
 
-    private static H2Database database() {
-        return H2Database.at(URL, "RUNSCRIPT FROM 'classpath:schema/postgres/postgres-create-schema.sql';"
-                + " CREATE TABLE seen (id SERIAL)");
+    private static Postgres database() {
+        return Postgres.at(URL).script("schema/postgres/postgres-create-schema.sql")
+                .sql("CREATE TABLE seen (id SERIAL)");
     }
 
     private static ActorSystem start() {

@@ -2,12 +2,11 @@ package dev.heddle.examples.databases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.Heddle;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.service.H2Database;
+import dev.heddle.api.postgres.Postgres;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.R2dbcDataIntegrityViolationException;
@@ -23,9 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 
-/** R2DBC's real pool on an {@link H2Database}, with the kinds of statement that the R2DBC journal uses. */
+/** R2DBC's driver and pool on {@link Postgres}, with the kinds of statement that the R2DBC journal uses. */
 class R2dbcTest {
 
+    private static final String URL = "r2dbc:pool:postgresql://shop:secret@db/shop?maxSize=2&initialSize=1";
     private static final String SCHEMA =
             "CREATE TABLE events (n BIGINT PRIMARY KEY, tags TEXT ARRAY, written TIMESTAMP WITH TIME ZONE)";
     private static final String APPEND = """
@@ -63,13 +63,6 @@ class R2dbcTest {
     }
 
     @Test
-    void endsTheRunAtAnUnsupportedCall() {
-        Throwable error = assertThrows(Throwable.class, () -> Heddle.settings().seed(1).executions(1)
-                .check(() -> storing(1, Scenario.processes(1, () -> connect().createBatch()))));
-        assertTrue(error.getMessage().contains("R2DBC driver does not support"), error.getMessage());
-    }
-
-    @Test
     void startsAPluginWhoseConnectionFactoryNamesTheDatabase() {
         Heddle.settings().seed(1).executions(1).check(() -> storing(1, Scenario.processes(1,
                 () -> ActorSystem.create("shop", ConfigFactory.load(ConfigFactory.parseString("""
@@ -88,8 +81,7 @@ class R2dbcTest {
     }
 
     private static Connection connect() {
-        return await(ConnectionFactories.get("r2dbc:pool:postgresql://shop:secret@db/shop?maxSize=2&initialSize=1")
-                .create());
+        return await(ConnectionFactories.get(URL).create());
     }
 
     private static Statement append(Connection connection) {
@@ -106,7 +98,7 @@ class R2dbcTest {
     }
 
     private static Scenario storing(int events, Scenario scenario) {
-        var database = H2Database.at("jdbc:postgresql://db:5432/shop", SCHEMA);
+        var database = Postgres.at(URL).sql(SCHEMA);
         return scenario.uses(database)
                 .eventually("stored", Duration.ofSeconds(10), s -> s.of(database).get("events").size() == events);
     }

@@ -1,0 +1,78 @@
+package dev.heddle.examples.databases;
+
+import dev.heddle.Heddle;
+import dev.heddle.api.ApplicationMain;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.postgres.Postgres;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import liquibase.Liquibase;
+import liquibase.database.jvm.JdbcConnection;
+import liquibase.resource.DirectoryResourceAccessor;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.callback.BaseCallback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
+import org.junit.jupiter.api.Test;
+
+/** Flyway and Liquibase on {@link Postgres}. */
+class MigrationsTest {
+
+    private static final String URL = "jdbc:postgresql://db:5432/shop";
+
+    @Test
+    void flywayRepeatsAMigrationThatACrashHasUndone() {
+        Heddle.settings().seed(1).executions(1).check(() -> migrating(MigrationsTest::flyway));
+    }
+
+    @Test
+    void liquibaseAppliesAChangeThatIsOnlyForPostgres() {
+        Heddle.settings().seed(1).executions(1).check(() -> migrating(MigrationsTest::liquibase));
+    }
+
+    static void flyway() throws Exception {
+        Path folder = Files.createDirectories(Path.of("migrations"));
+        Files.writeString(folder.resolve("V1__orders.sql"), "CREATE TABLE orders (id INT PRIMARY KEY);");
+        Files.writeString(folder.resolve("V2__invoices.sql"), "CREATE TABLE invoices (id INT PRIMARY KEY);");
+        Flyway.configure().dataSource(URL, "shop", "").locations("filesystem:" + folder).callbacks(new BaseCallback() {
+            @Override
+            public void handle(Event event, Context context) {
+                if (event == Event.AFTER_EACH_MIGRATE && new File("crashed-once").mkdir()) {
+                    Runtime.getRuntime().halt(9);
+                }
+            }
+        }).load().migrate();
+    }
+
+    @SuppressWarnings("deprecation")
+    static void liquibase() throws Exception {
+        System.setProperty("liquibase.analytics.enabled", "false");
+        Path folder = Files.createDirectories(Path.of("migrations"));
+        Files.writeString(folder.resolve("changes.sql"), """
+                --liquibase formatted sql
+                --changeset shop:1
+                CREATE TABLE orders (id INT PRIMARY KEY);
+                --changeset shop:2 dbms:postgresql
+                CREATE TABLE invoices (id INT PRIMARY KEY);
+                """);
+        try (var connection = new JdbcConnection(DriverManager.getConnection(URL, "shop", ""))) {
+            new Liquibase("changes.sql", new DirectoryResourceAccessor(folder), connection).update("");
+        }
+    }
+
+    private static Scenario migrating(ApplicationMain migration) {
+        var database = Postgres.at(URL);
+        // A halt within the first call of main would count as a mistake in the scenario.
+        return Scenario.processes(1, () -> Executors.newScheduledThreadPool(1).schedule(() -> {
+            migration.run();
+            return null;
+        }, 2, TimeUnit.SECONDS)).uses(database).eventually("migrated", Duration.ofMinutes(1),
+                s -> s.of(database).keySet().containsAll(List.of("orders", "invoices")));
+    }
+}

@@ -1,0 +1,100 @@
+package dev.heddle.examples.databases;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.heddle.Heddle;
+import dev.heddle.api.Fault;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.postgres.Postgres;
+import io.r2dbc.spi.Connection;
+import io.r2dbc.spi.ConnectionFactories;
+import io.r2dbc.spi.Result;
+import io.vertx.core.Vertx;
+import io.vertx.pgclient.PgBuilder;
+import io.vertx.sqlclient.Tuple;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
+
+/** Three clients of {@link Postgres} with their pools. Each repeats a failed insert, so no fault may stop it. */
+class PoolsUnderFaultsTest {
+
+    private static final String URL = "postgresql://db:5432/shop?user=shop";
+    private static final String INSERT = "INSERT INTO numbers VALUES ($1) ON CONFLICT DO NOTHING";
+    private static final int NUMBERS = 20;
+
+    private interface NumberTable {
+        void insert(int number) throws Exception;
+    }
+
+    @Test
+    void hikariRecovers() {
+        Heddle.settings().seed(1).executions(5).check(PoolsUnderFaultsTest::hikari);
+    }
+
+    @Test
+    void r2dbcRecovers() {
+        Heddle.settings().seed(1).executions(5).check(PoolsUnderFaultsTest::r2dbc);
+    }
+
+    @Test
+    void vertxRecovers() {
+        Heddle.settings().seed(1).executions(5).check(PoolsUnderFaultsTest::vertx);
+    }
+
+    static Scenario hikari() {
+        return inserting(() -> {
+            var pool = new HikariDataSource();
+            pool.setJdbcUrl("jdbc:" + URL + "&socketTimeout=5");
+            pool.setMaximumPoolSize(2);
+            return number -> {
+                try (var connection = pool.getConnection();
+                        var insert = connection.prepareStatement(INSERT.replace("$1", "?"))) {
+                    insert.setInt(1, number);
+                    insert.execute();
+                }
+            };
+        });
+    }
+
+    static Scenario r2dbc() {
+        return inserting(() -> {
+            var pool = ConnectionFactories.get("r2dbc:pool:postgresql://shop@db/shop?initialSize=1");
+            return number -> Flux.usingWhen(pool.create(),
+                    connection -> Flux.from(connection.createStatement(INSERT).bind(0, number).execute())
+                            .flatMap(Result::getRowsUpdated),
+                    Connection::close).blockLast(Duration.ofSeconds(5));
+        });
+    }
+
+    static Scenario vertx() {
+        return inserting(() -> {
+            // The resolver of Vert.x needs UDP.
+            System.setProperty("vertx.disableDnsResolver", "true");
+            var pool = PgBuilder.pool().connectingTo(URL).using(Vertx.vertx()).build();
+            return number -> pool.preparedQuery(INSERT).execute(Tuple.of(number)).toCompletionStage()
+                    .toCompletableFuture().get(5, TimeUnit.SECONDS);
+        });
+    }
+
+    private static Scenario inserting(Supplier<NumberTable> client) {
+        var database = Postgres.at(URL).sql("CREATE TABLE numbers (n INT PRIMARY KEY)");
+        return Scenario.processes(1, () -> fill(client.get())).uses(database)
+                .tolerates(Fault.CRASH, Fault.SHUTDOWN, Fault.PARTITION, Fault.SERVICE, Fault.TOO_MANY_CONNECTIONS)
+                .runsFor(Duration.ofSeconds(NUMBERS))
+                .eventually("filled", Duration.ofMinutes(3), s -> database.rows("TABLE numbers").size() == NUMBERS);
+    }
+
+    private static void fill(NumberTable table) throws InterruptedException {
+        for (int number = 0; number < NUMBERS; Thread.sleep(1000)) {
+            try {
+                table.insert(number);
+                number++;
+            } catch (Exception e) {
+                System.out.println("cannot insert " + number + ": " + e);
+            }
+        }
+        Thread.sleep(Long.MAX_VALUE);
+    }
+}
