@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>heddle-aspects</artifactId>
-  <name>Heddle: aspects for Scala, Config, SLF4J, JDBC and R2DBC</name>
+  <name>Heddle: aspects for Scala, Config, SLF4J and H2</name>
   <description>The aspects that every process gets, with or without an actor library.</description>
 
   <dependencies>
@@ -39,18 +39,6 @@
       <groupId>com.typesafe</groupId>
       <artifactId>config</artifactId>
       <version>1.4.2</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.r2dbc</groupId>
-      <artifactId>r2dbc-spi</artifactId>
-      <version>1.0.0.RELEASE</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.projectreactor</groupId>
-      <artifactId>reactor-core</artifactId>
-      <version>3.5.20</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

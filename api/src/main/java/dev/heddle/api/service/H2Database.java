@@ -16,31 +16,30 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An embedded H2 as the database that all nodes share. H2 must be on the scenario's class path.
+ * An embedded H2 that all nodes share, for an application that uses H2. H2 must be on the scenario's class path.
  *
  * <p>The application connects to {@link #url} with its usual pool. Each statement, each commit and each result is an
  * event. The fault {@code slow-service} delays such an event, and the fault {@code service} breaks the connection
  * instead. A crash rolls back the open transactions of its node.
  *
  * <p>Heddle usually replaces the persistence plugins of a process, but runs the real plugin if its settings have this
- * URL. A statement that H2 does not support ends the run with an error.
+ * URL.
  */
 public final class H2Database implements Service<Map<String, List<List<Object>>>> {
 
-    private static final Pattern SCRIPT = Pattern.compile("(?i)RUNSCRIPT\\s+FROM\\s+('[^']+')(?=\\s*(;|$))");
+    private static final String PREFIX = "jdbc:h2:mem:";
 
     private final String url;
-    private final UrlDialect dialect;
     private final String schema;
     private @Nullable Connection connection;
     private @Nullable Object schemaVersion;
@@ -49,18 +48,23 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
     private H2Database(String url, String schema) {
         this.url = url;
         this.schema = schema;
-        dialect = UrlDialect.of(url);
     }
 
     /**
      * Returns a database that is new in each execution. It accepts any user and password.
      *
-     * @param url the application's URL, which begins with {@code jdbc:h2:mem:} or {@code jdbc:postgresql:}
+     * @param url the application's URL, which begins with {@code jdbc:h2:mem:}
      * @param schema the statements that create the tables, separated by semicolons; may be empty. {@code RUNSCRIPT FROM
      *     'classpath:schema.sql'} stands for the statements of a file.
      * @throws IllegalArgumentException if the URL begins otherwise
      */
     public static H2Database at(String url, String schema) {
+        if (!url.startsWith(PREFIX)) {
+            throw new IllegalArgumentException("the URL of an H2Database must begin with " + PREFIX + ", but is '" + url
+                    + (url.contains(":postgres")
+                            ? "'; use Postgres.at from heddle-postgres"
+                            : "'; change the application's URL with Scenario.config"));
+        }
         return new H2Database(url, schema);
     }
 
@@ -79,7 +83,7 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
             connection = server.open(url);
             schemaVersion = null;
             try (Statement statement = connection.createStatement()) {
-                statement.execute(dialect.translate(withScripts(schema)));
+                statement.execute(schema);
             }
         } catch (ReflectiveOperationException e) {
             throw HookError.wrong(
@@ -89,13 +93,12 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
         }
     }
 
-    /** Replaces each {@code RUNSCRIPT} by the text of its file, so that the text can be translated. */
-    private String withScripts(String sql) {
-        return SCRIPT.matcher(sql).replaceAll(script -> Matcher.quoteReplacement(
-                rows("SELECT CAST(FILE_READ(" + script.group(1) + ", 'UTF-8') AS VARCHAR)").get(0).get(0) + "\n"));
+    /** Returns the part of a URL that identifies the database. */
+    private static String address(String url) {
+        return url.split(";", 2)[0];
     }
 
-    /** The source of all connections. It uses the scenario's H2, whichever driver a process has called. */
+    /** The source of all connections. It uses the scenario's H2, even if a process has its own. */
     private final class EmbeddedServer implements SqlServer {
         private final Driver driver;
 
@@ -105,7 +108,7 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
 
         @Override
         public boolean serves(String requested) {
-            return dialect.address(requested).equals(dialect.address(url));
+            return address(requested).equals(address(url));
         }
 
         @Override
@@ -113,16 +116,17 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
             Connection opened = open(requested);
             Object id = rows(opened, "SELECT SESSION_ID()").get(0).get(0);
             // Closing the connection would need a lock that a crashed thread may still hold.
-            return new SqlSession(opened, dialect, dialect.rules(requested),
-                    () -> rows("SELECT ABORT_SESSION(" + id + ")"));
+            return new SqlSession(opened, () -> rows("SELECT ABORT_SESSION(" + id + ")"));
         }
 
         Connection open(String requested) throws SQLException {
-            Map<String, String> settings = dialect.settings(url);
-            settings.putAll(dialect.settings(requested));
+            Map<String, String> settings = new LinkedHashMap<>();
+            Stream.of((url + ';' + requested).split("(?<!\\\\);")).map(setting -> setting.split("=", 2))
+                    .filter(pair -> pair.length == 2)
+                    .forEach(pair -> settings.put(pair[0].toUpperCase(Locale.ROOT), pair[1]));
             settings.keySet().removeAll(List.of("USER", "PASSWORD"));
             // This URL differs from the one that is served, so the driver is not redirected again.
-            StringBuilder own = new StringBuilder("jdbc:h2:mem:" + dialect.address(url).replaceAll("\\W", "_"));
+            StringBuilder own = new StringBuilder(PREFIX + address(url).replaceAll("\\W", "_"));
             settings.forEach((key, value) -> own.append(';').append(key).append('=').append(value));
             return driver.connect(own.toString(), new Properties());
         }

@@ -35,8 +35,6 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         REFUSED,
         /** A plugin of the application that Heddle has replaced. */
         REPLACED,
-        /** A server that another product has replaced. Their differences can also cause a find. */
-        IMITATED,
         /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
         SERVER,
         /** The name of a jar whose code has run without preemptions. */

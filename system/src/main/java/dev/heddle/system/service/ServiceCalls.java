@@ -6,12 +6,12 @@ import dev.heddle.api.internal.Hooks;
 import dev.heddle.api.internal.SharedDatabases;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,26 +20,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntPredicate;
 
 /** The network between the nodes and the simulated services of a scenario. */
 public final class ServiceCalls implements ServiceContext, SharedDatabases {
 
     private static final long RETRY_NANOS = 100_000_000;
-    private static final int UPSERT_ATTEMPTS = 3;
-    private static final String DUPLICATE_KEY = "23505";
 
     private final SimulatedJvm jvm;
     /** The services that have started in this execution. */
     private final List<Service<?>> started = new ArrayList<>();
     private final Map<Node, List<Runnable>> cleanups = new HashMap<>();
     private final List<SqlServer> databases = new ArrayList<>();
-    private final TransactionTimeouts timeouts;
-    private final SerializableTransactions serializable = new SerializableTransactions();
 
     public ServiceCalls(SimulatedJvm jvm) {
         this.jvm = jvm;
-        timeouts = new TransactionTimeouts(jvm.port());
         jvm.attach(this);
     }
 
@@ -100,9 +94,7 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
         if (SimulatedThread.currentOwner() == null) {
             return session.connection();
         }
-        session.dialect().product().ifPresent(
-                product -> calls.jvm.port().remark(new Remark(Remark.Topic.IMITATED, product + " (by H2)")));
-        RemoteSession remote = new RemoteSession(session, calls, calls.timeouts, calls.serializable);
+        RemoteSession remote = new RemoteSession(session, calls);
         // The session ends in the background process, because an observer could not wake the threads that wait for the
         // session's locks.
         calls.onCrash(() -> calls.jvm.background().run(null, () -> remote.broken("the node has crashed", null)));
@@ -120,24 +112,19 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
 
     /** Lets a statement wait before it tries again to write a key that another transaction has not committed. */
     public static void awaitOtherTransaction() {
-        if (SimulatedThread.currentOwner() != null && current() != null && !current().databases.isEmpty()) {
+        if (SimulatedThread.currentOwner() != null && sharesDatabase()) {
             LockSupport.parkNanos(RETRY_NANOS);
-            current().timeouts.enforce();
         }
     }
 
-    /** Runs H2's wait for a row that another transaction has locked; see {@link TransactionTimeouts#await}. */
-    public static boolean awaitLock(int millis, IntPredicate wait) {
-        return current() == null ? wait.test(millis) : current().timeouts.await(millis, wait);
+    /** Returns true if the running code's scenario has an embedded database. */
+    public static boolean sharesDatabase() {
+        return current() != null && !current().databases.isEmpty();
     }
 
-    /**
-     * Returns true if a failed command of H2 must run again. An upsert does not see a row that was committed after its
-     * start, so it tries to insert the same key. A conflict on another key fails in each attempt.
-     */
-    public static boolean repeatsUpsert(Object command, RuntimeException failure, int attempts) {
-        return attempts < UPSERT_ATTEMPTS && failure.getCause() instanceof SQLException cause
-                && DUPLICATE_KEY.equals(cause.getSQLState()) && command.toString().contains(SqlDialect.UPSERT_MARK);
+    /** Returns the time of a clock that no fault skews. */
+    public static Instant databaseTime() {
+        return Instant.ofEpochSecond(0, current().jvm.background().machine().wallNanos());
     }
 
     /** Called after a node has crashed. */
@@ -150,8 +137,6 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     public void reset() {
         started.clear();
         databases.clear();
-        timeouts.clear();
-        serializable.clear();
         cleanups.clear();
     }
 }
