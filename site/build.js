@@ -8,8 +8,9 @@ import { brokenLinksOf, filesBelow, linksOf, read, root } from './pages.js'
 const PAGES = 'site/target/pages'
 const HTML = 'site/target/html'
 const API_SOURCES = ['api/src/main/java', 'runner/src/main/java', 'tools/junit/src/main/java', 'kafka/src/main/java',
+  'services/postgres/src/main/java',
   'aspects/akka/src/main/java', 'aspects/pekko/target/generated-sources/pekko/main/java']
-const API_PACKAGES = ['', '.api', '.api.service', '.api.akka', '.api.pekko', '.api.kafka', '.junit']
+const API_PACKAGES = ['', '.api', '.api.service', '.api.akka', '.api.pekko', '.api.kafka', '.api.postgres', '.junit']
 
 function stop(code, message) {
   console.error(message)
@@ -41,9 +42,10 @@ function stage(page, published) {
 }
 
 function writeJavadoc() {
-  run('mvn', ['-B', '-q', '-Dmaven.test.skip', '-pl', 'aspects/akka,aspects/pekko,kafka', '-am', 'package',
+  run('mvn', ['-B', '-q', '-Dmaven.test.skip', '-pl', 'aspects/akka,aspects/pekko,kafka,services/postgres',
+    '-am', 'package',
     'dependency:build-classpath', '-Dmdep.outputFile=target/class-path.txt'])
-  const classPath = ['aspects/akka', 'aspects/pekko', 'kafka', 'tools/junit']
+  const classPath = ['aspects/akka', 'aspects/pekko', 'kafka', 'services/postgres', 'tools/junit']
     .flatMap(module => [`${module}/target/classes`, read(`${module}/target/class-path.txt`)])
   const files = API_SOURCES.flatMap(folder => filesBelow(folder, '.java'))
     .filter(file => API_PACKAGES.some(name => read(file).includes(`package dev.heddle${name};`)))

@@ -14,7 +14,7 @@ const COMMAND_TIMEOUT_MILLIS = 30 * 60_000
 const CLASS_PATH = ['tools/cli/target/heddle-api.jar', 'tools/cli/target/heddle-api-pekko.jar', 'kafka/target/classes',
   'examples/cluster/target/classes', 'examples/cluster/target/lib/*', 'examples/existing-tests/target/lib/*',
   'tools/cli/target/heddle.jar']
-const IMPORTS = ['dev.heddle', 'dev.heddle.api', 'dev.heddle.api.kafka', 'dev.heddle.api.pekko',
+const IMPORTS = ['dev.heddle', 'dev.heddle.api', 'dev.heddle.api.kafka', 'dev.heddle.api.pekko', 'dev.heddle.api.postgres',
   'dev.heddle.api.service', 'dev.heddle.junit', 'static dev.heddle.api.Fault', 'static dev.heddle.api.Property',
   'static dev.heddle.api.pekko.Actors', 'java.time', 'java.util', 'java.util.concurrent', 'org.junit.jupiter.api',
   'org.apache.pekko.cluster.sharding.typed', 'org.apache.pekko.cluster.sharding.typed.javadsl',

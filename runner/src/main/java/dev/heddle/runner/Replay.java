@@ -5,6 +5,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Heartbeat;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.Replayer;
@@ -58,6 +59,15 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         /** Returns the verdict on a replay that has shown no violation. */
         public Verdict verdict() {
             return Verdict.ofReplay(caveats.remarks());
+        }
+
+        /** Returns a note if the schedule was recorded with other versions of its servers, or else no line. */
+        public List<String> otherServers() {
+            List<String> recorded = executed == null ? List.of() : executed.header().servers();
+            List<String> ran = Remark.Topic.SERVER.textsIn(caveats.remarks());
+            return recorded.isEmpty() || recorded.containsAll(ran) ? List.of()
+                    : List.of("note: the schedule was recorded with " + String.join(", ", recorded) + ", but this replay"
+                            + " used " + String.join(", ", ran) + "; only the same major version repeats exactly");
         }
 
         /** Explains the violation, if there is one. */

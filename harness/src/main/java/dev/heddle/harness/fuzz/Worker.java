@@ -102,7 +102,7 @@ final class Worker extends Thread {
             return new Find(campaign.upcoming(), outcome, new Schedule(h, List.of()));
         }
         try {
-            Header own = h.withSeed(coordinator.world().seed())
+            Header own = h.withSeed(coordinator.world().seed()).withServers(coordinator.world().port().servers().values())
                     .withViolation(outcome instanceof Outcome.Violated v ? v.violation().shape() : "");
             Schedule schedule = new Schedule(own, coordinator.events());
             return new Find(current, outcome, schedule, outcome instanceof Outcome.Violated violated

@@ -1,5 +1,6 @@
 package dev.heddle.harness.schedule;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  * @param timing when timers may fire
  * @param checks the selected invariants
  * @param violation the shape of the recorded violation, or empty
+ * @param servers the servers outside the JVM with their major versions, such as {@code postgresql-15}
  */
 public record Header(
         String target,
@@ -27,48 +29,54 @@ public record Header(
         SortedMap<String, String> targetOptions,
         Timing timing,
         Checks checks,
-        String violation) {
+        String violation,
+        List<String> servers) {
     public Header {
         bugs = List.copyOf(bugs);
+        servers = List.copyOf(servers);
         targetOptions = Collections.unmodifiableSortedMap(new TreeMap<>(targetOptions));
     }
 
     /** Creates a header with a FIFO network, asynchronous timing, no bugs, no options and no violation. */
     public static Header of(String target, int nodes, long seed) {
         return new Header(target, nodes, NetworkKind.FIFO, seed, List.of(), new TreeMap<>(), Timing.ASYNCHRONOUS,
-                Checks.DEFAULT, "");
+                Checks.DEFAULT, "", List.of());
     }
 
     /** Returns the same header with another violation's shape; empty removes it. */
     public Header withViolation(String shape) {
-        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, shape);
+        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, shape, servers);
     }
 
     public Header withBugs(List<String> ids) {
-        return new Header(target, nodes, network, seed, ids, targetOptions, timing, checks, violation);
+        return new Header(target, nodes, network, seed, ids, targetOptions, timing, checks, violation, servers);
     }
 
     public Header withNodes(int count) {
-        return new Header(target, count, network, seed, bugs, targetOptions, timing, checks, violation);
+        return new Header(target, count, network, seed, bugs, targetOptions, timing, checks, violation, servers);
     }
 
     public Header withTargetOptions(SortedMap<String, String> options) {
-        return new Header(target, nodes, network, seed, bugs, options, timing, checks, violation);
+        return new Header(target, nodes, network, seed, bugs, options, timing, checks, violation, servers);
     }
 
     public Header withTiming(Timing other) {
-        return new Header(target, nodes, network, seed, bugs, targetOptions, other, checks, violation);
+        return new Header(target, nodes, network, seed, bugs, targetOptions, other, checks, violation, servers);
     }
 
     public Header withNetwork(NetworkKind kind) {
-        return new Header(target, nodes, kind, seed, bugs, targetOptions, timing, checks, violation);
+        return new Header(target, nodes, kind, seed, bugs, targetOptions, timing, checks, violation, servers);
     }
 
     public Header withSeed(long other) {
-        return new Header(target, nodes, network, other, bugs, targetOptions, timing, checks, violation);
+        return new Header(target, nodes, network, other, bugs, targetOptions, timing, checks, violation, servers);
     }
 
     public Header withChecks(Checks other) {
-        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, other, violation);
+        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, other, violation, servers);
+    }
+
+    public Header withServers(Collection<String> others) {
+        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, violation, List.copyOf(others));
     }
 }

@@ -13,7 +13,7 @@ final class HeaderFormat {
     private static final List<String> REQUIRED = List.of("target", "nodes", "network", "seed");
     private static final List<String> OPTIONAL = List.of(
             "bugs", "target-options", "timing", "begins-at", "invariants", "skip-invariants", "check-every",
-            "violation", ScheduleOrigin.KEY);
+            "servers", "violation", ScheduleOrigin.KEY);
     private static final int MAX_NODES = 1000;
 
     private record Line(String raw, String value, int number) {}
@@ -50,6 +50,9 @@ final class HeaderFormat {
         }
         if (header.checks().every() != 1) {
             entry(out, "check-every", Integer.toString(header.checks().every()));
+        }
+        if (!header.servers().isEmpty()) {
+            words(out, "servers", header.servers().stream().map(HeaderFormat::word));
         }
         if (!header.violation().isEmpty()) {
             entry(out, "violation", header.violation());
@@ -112,7 +115,8 @@ final class HeaderFormat {
                         words("invariants").stream().map(Escapes::unescape).toList(),
                         words("skip-invariants").stream().map(Escapes::unescape).toList(),
                         lines.containsKey("check-every") ? (int) number("check-every", 1, Integer.MAX_VALUE) : 1),
-                lines.containsKey("violation") ? value("violation") : "");
+                lines.containsKey("violation") ? value("violation") : "",
+                words("servers").stream().map(Escapes::unescape).toList());
     }
 
     private String value(String key) {

@@ -49,7 +49,7 @@ class ScheduleFormatTest {
                 new Header(
                         "raft", 4, NetworkKind.UDP, -7, List.of("raft-45", "raft-46"), options, Timing.ASYNCHRONOUS,
                         new Checks(List.of("election-safety", "log-matching"), List.of("durability"), 3),
-                        "election-safety"),
+                        "election-safety", List.of()),
                 List.of(
                         new Boot("n1"),
                         new Command("c1", "n1", "append w7"),
@@ -143,7 +143,7 @@ class ScheduleFormatTest {
                 options,
                 Timing.ASYNCHRONOUS,
                 Checks.DEFAULT,
-                NastyTexts.draw(rng));
+                NastyTexts.draw(rng), List.of());
         List<Event> events = new ArrayList<>();
         for (int i = rng.nextInt(5); i > 0; i--) {
             events.add(new Command("c1", "n1", NastyTexts.draw(rng)));

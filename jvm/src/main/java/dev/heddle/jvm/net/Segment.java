@@ -66,7 +66,8 @@ final class Segment extends Message {
         if (call && sender.port.losesCall()) {
             sender.abortPeer();
             return;
-        } else if ((kind == Kind.CLOSE || kind == Kind.RESET) && !sender.isRoutineEnd(kind)) {
+        } else if ((kind == Kind.CLOSE || kind == Kind.RESET) && !sender.isRoutineEnd(kind)
+                && !sender.peerNode.isService()) {
             String end = !sender.isEstablished() ? "has failed" : kind == Kind.RESET ? "is reset" : "is closed";
             sender.port.log().notes().add(
                     Note.Kind.ACTION, "learns that its connection with " + sender.node().name() + " " + end, "");

@@ -139,7 +139,7 @@ public final class EngineExperiment implements Experiment {
         boolean timed = header.timing().simulated();
         return new Execution(
                 world.options().nodes(),
-                new Schedule(header, events),
+                new Schedule(header.withServers(world.port().servers().values()), events),
                 violated.violation(),
                 timed ? Collections.nCopies(events.size(), Step.UNRELATED) : causes.steps(world, events),
                 timed || violated.liveness() ? List.of() : causes.after(events.size()),

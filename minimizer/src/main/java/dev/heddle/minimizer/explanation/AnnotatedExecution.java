@@ -59,6 +59,7 @@ final class AnnotatedExecution implements StepListener {
     /** The steps of the deeds so far. A message to an actor that has not started is created long after its send. */
     private final Map<String, Integer> actions = new HashMap<>();
     private final BitSet ofServers = new BitSet();
+    private final BitSet toServices = new BitSet();
     private int clientEvents;
     private ExecutionRecord record;
 
@@ -134,6 +135,9 @@ final class AnnotatedExecution implements StepListener {
 
     private void addOrigin(Note creation, World world) {
         Pending created = world.history().created().get(Integer.parseInt(creation.about()));
+        if (created.isInternal() && (created.isServiceExchange() || created.receiver().node().isService())) {
+            toServices.set(size());
+        }
         Integer sent = actions
                 .remove("sends " + Secrets.mask(created.text()) + " to " + Sentences.name(created.receiver().name()));
         origins.put(created.toEvent(), new Creation(sent == null ? size() : sent, creation.site(),
@@ -267,6 +271,12 @@ final class AnnotatedExecution implements StepListener {
     /** Returns true for a step of a server. Only its effects on clients and on the property are told. */
     boolean isOfServer(int step) {
         return ofServers.get(step);
+    }
+
+    /** Returns true if a step calls a service or gets its reply. The service's own step tells what the call does. */
+    boolean callsService(int step) {
+        Pending waking = cause(step) < 0 ? null : origin(event(cause(step))).created();
+        return toServices.get(step) || waking != null && waking.isInternal() && waking.isServiceExchange();
     }
 
     /** Returns true for a command or a fault. */

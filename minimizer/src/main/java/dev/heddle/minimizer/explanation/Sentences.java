@@ -156,7 +156,12 @@ public final class Sentences {
         Event event = execution.event(step);
         AnnotatedExecution.Creation origin = execution.origin(event);
         boolean own = EventShape.handover(event) != null && deeds.isOwn(EventShape.handover(event));
-        if (onlyCarriesSql(step, done)) {
+        if (event instanceof Deliver && execution.has(step, Kind.FAILED_CALL)) {
+            return OWN;
+        } else if (!(event instanceof Deliver) && execution.callsService(step) && !execution.isIntervention(step)
+                && done.stream().allMatch(deed -> deed.kind() == Kind.WAIT || deed.kind() == Kind.CREATION)) {
+            return SILENT;
+        } else if (onlyCarriesSql(step, done)) {
             return FAINT;
         } else if (execution.isIntervention(step)
                 || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {

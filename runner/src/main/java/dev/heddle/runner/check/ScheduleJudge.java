@@ -32,7 +32,11 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
     public CaseResult judge() {
         Replay.Result strict = replay(false);
         if (!(strict.outcome() instanceof Outcome.Diverged diverged)) {
-            return judged(strict, "");
+            CaseResult result = judged(strict, "");
+            return result.status() != TestStatus.PASSED || strict.otherServers().isEmpty()
+                    ? result.with(strict.otherServers())
+                    : new CaseResult(TestStatus.SKIPPED, "shows no violation, but may not have replayed exactly",
+                            strict.otherServers());
         }
         Divergence divergence = diverged.divergence();
         String where = "it diverges at event " + divergence.event();

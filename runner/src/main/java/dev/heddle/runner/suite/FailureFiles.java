@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
@@ -39,7 +40,8 @@ record FailureFiles(SuiteOptions options, Consumer<String> notes) {
     private static Schedule schedule(String test, Trial failing) {
         Schedule schedule = failing.order().schedule(test);
         String shape = failing.failures().get(test).violation().shape();
-        return new Schedule(schedule.header().withViolation(shape), schedule.events());
+        List<String> servers = Remark.Topic.SERVER.textsIn(failing.progress().remarks());
+        return new Schedule(schedule.header().withViolation(shape).withServers(servers), schedule.events());
     }
 
     private RunFiles files(Schedule schedule) {

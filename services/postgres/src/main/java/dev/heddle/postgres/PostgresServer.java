@@ -30,7 +30,9 @@ public final class PostgresServer {
     private final DatabaseSetup setup;
     /** The users that exist, if the server accepts any name. */
     private final Set<String> users = new HashSet<>(Set.of(Postmaster.ADMIN));
-    /** The node of each session's client, by the id of its process. */
+    /** The number of sessions that each node has opened. */
+    private final Map<String, Integer> sessions = new HashMap<>();
+    /** The name of each session, by the id of its process. */
     private final Map<Integer, String> clients = new HashMap<>();
     private ServerDirectory directory;
     private ServiceProcess host;
@@ -123,7 +125,8 @@ public final class PostgresServer {
 
         private String clientName() {
             Node client = connection.peerNode();
-            return client == host.process().node() ? "session " + (clients.size() + 1) : client.name();
+            return "session " + sessions.merge(client.name(), 1, Integer::sum)
+                    + (client == host.process().node() ? "" : " of " + client.name());
         }
 
         @Override

@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The reader of a server's replies to one client. It matches them with their statements, and tells explanations. */
 final class SqlNotes {
@@ -21,7 +20,7 @@ final class SqlNotes {
     private static final Pattern ROUTINE = Pattern.compile("begin|start|set|show|empty statement");
     private static final Pattern NO_ROW = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* 0");
 
-    /** The name of the client in explanations. */
+    /** The name of the session in explanations. */
     final String client;
 
     private final SqlRequests requests;
@@ -36,6 +35,8 @@ final class SqlNotes {
     private SqlStatement waiting;
     private boolean inTransaction;
     private String reply;
+    /** The subject of the last write. The note on its commit has it too, so that later reads lead to that note. */
+    private String written = "";
 
     SqlNotes(SqlRequests requests, StepNotes notes, String client) {
         this.requests = requests;
@@ -134,23 +135,21 @@ final class SqlNotes {
      * Called after each turn in which the session waits for a lock.
      *
      * @param sql the beginning of the waiting statement
-     * @param holders the names of the clients that it waits for
+     * @param holders the names of the sessions that it waits for
      */
     void waits(String sql, List<String> holders) {
         SqlStatement statement = requests.open.stream().filter(one -> one.parsed().sql.startsWith(sql)).findFirst()
                 .orElse(requests.open.element());
         if (statement != waiting) {
             waiting = statement;
-            note(Note.Kind.EVENT, "blocks " + forClient(statement) + " behind a lock of " + holders.stream().distinct()
-                    .map(holder -> holder.equals(client) ? "another session of " + holder : holder)
-                    .collect(Collectors.joining(" and ")), statement);
+            note(Note.Kind.EVENT, "blocks " + forClient(statement) + " behind a lock of " + String.join(" and ", holders), statement);
         }
     }
 
     /** Called when the session has ended. */
     void ended() {
         if (inTransaction && requests.open.isEmpty()) {
-            notes.add(Note.Kind.ACTION, "ends a session of " + client + ", which rolls back its transaction", "");
+            notes.add(Note.Kind.ACTION, "ends " + client + ", which rolls back its transaction", "");
         }
     }
 
@@ -163,7 +162,9 @@ final class SqlNotes {
     }
 
     private void note(Note.Kind kind, String text, SqlStatement statement) {
-        Note note = new Note(kind, text, table(statement), statement.site());
+        String table = statement.parsed().summary.equals("commit") ? written : table(statement);
+        written = kind == Note.Kind.ACTION ? table : written;
+        Note note = new Note(kind, text, table, statement.site());
         notes.addLazily(() -> note);
     }
 }

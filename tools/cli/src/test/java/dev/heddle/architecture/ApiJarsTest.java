@@ -3,7 +3,6 @@ package dev.heddle.architecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.api.Scenario;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -58,7 +57,7 @@ class ApiJarsTest {
                 .map(SourceTree.root()::relativize)
                 .filter(file -> file.toString().contains("main") && !file.startsWith("examples")
                         && !file.startsWith("raft-target") && !file.startsWith("tools/maven-plugin")
-                        && !file.startsWith("checks") && !file.startsWith("kafka"))
+                        && !file.startsWith("checks") && !file.startsWith("kafka") && !file.startsWith("services"))
                 .map(file -> simpleName(file.getFileName().toString()))
                 .collect(Collectors.toSet()));
         assertTrue(used.containsAll(Set.of("Scenario", "Property", "Heddle")), used.toString());

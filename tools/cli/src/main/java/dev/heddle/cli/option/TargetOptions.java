@@ -104,7 +104,7 @@ public final class TargetOptions {
             throw new UsageException("--nodes must be from 1 to " + MAX_NODES + ", was " + nodes);
         }
         return new Header(
-                target, nodes, networkKind(), seed, ids(bugs), targetOptions(target), timing(), Checks.DEFAULT, "");
+                target, nodes, networkKind(), seed, ids(bugs), targetOptions(target), timing(), Checks.DEFAULT, "", List.of());
     }
 
     /**

@@ -128,6 +128,7 @@ public record ReplayVerdict(
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(file + ": " + message + figures());
+        lines.addAll(result.otherServers());
         if (result.outcome() instanceof Outcome.Diverged d) {
             lines.addAll(new DivergenceReport(source, d.divergence()).lines());
             lines.add("  if the schedule was edited, that is the likely cause: an event needs the earlier events that"

@@ -1,0 +1,40 @@
+package dev.heddle.sql;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.storyfiles.SavedFinds;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("long")
+class ClassicMistakesTest {
+    @AutoClose
+    private static final SavedFinds FINDS = new SavedFinds(ClassicMistakesTest.class);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            lostUpdate      | runs "UPDATE account SET balance = 1"
+            writeSkew       | could not serialize access
+            blindRetry      | "result of commit" is lost
+            skippedSequence | commits "INSERT INTO outbox (event) VALUES ('e7')"
+            orphanedLock    | behind a lock of session 1 of n2
+            """)
+    void aMistakeIsExplainedAndItsFixPasses(String name, String fact) throws Exception {
+        FINDS.tells(name, fact);
+        Schedule saved = ScheduleFormat.read(Path.of("schedules", name + ".schedule"), Faults.VOCABULARY);
+        Schedule fixed = new Schedule(saved.header().withBugs(List.of()), saved.events());
+        try (ResolvedTarget target = FINDS.open(fixed.header())) {
+            assertEquals(new Outcome.Passed(), Replay.recording(fixed).run(target.target(), target.invariants()).outcome());
+        }
+    }
+}
