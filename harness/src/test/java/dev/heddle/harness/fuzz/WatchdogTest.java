@@ -215,7 +215,7 @@ class WatchdogTest {
     void aWaitForAnotherWorkerDoesNotCount() {
         BooleanSupplier isSuspended = () -> ThreadSample.of(Thread.currentThread()).activity() == Activity.SUSPENDED;
 
-        assertTrue(Watchdog.excusing(isSuspended));
+        assertTrue(Watchdog.excusing(isSuspended::getAsBoolean));
         assertFalse(isSuspended.getAsBoolean());
     }
 }
