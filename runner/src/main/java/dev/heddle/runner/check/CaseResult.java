@@ -67,8 +67,12 @@ public record CaseResult(TestStatus status, String message, List<String> details
 
     /** Returns this result with a line that names its report page. */
     CaseResult shownIn(Path page) {
-        return new CaseResult(status, message,
-                Stream.concat(details.stream(), Stream.of("look at it: " + page)).toList());
+        return with(List.of("look at it: " + page));
+    }
+
+    /** Returns this result with more lines at its end. */
+    CaseResult with(List<String> lines) {
+        return new CaseResult(status, message, Stream.concat(details.stream(), lines.stream()).toList());
     }
 
     /** Returns the message and the details. */
