@@ -75,7 +75,7 @@ public final class PostgresServer {
         host.process().node().limitConnections();
         host.port().runsServer(PRODUCT, majorVersion());
         host.port().remark(new Remark(Remark.Topic.SOUGHT,
-                "PostgreSQL's replicas, failover and loss of data in a power loss (not simulated)"));
+                "PostgreSQL's replicas, its power loss, and races between the rows of two statements (not simulated)"));
     }
 
     /** Ends all sessions as {@code pg_ctl stop} does, and suspends the calling thread until the server has ended. */

@@ -1,0 +1,15 @@
+job-runs violated: the result of SELECT now() - last_run < '5s' FROM job is [[false]]
+  119.   4.200s  n2 loses power
+  233.  30.000s  n2 restarts
+  254.  30.086s  db blocks "UPDATE job SET last_run = now()" for session 2 of n2 behind a lock of session 1 of n1 and session 2 of n1  ClassicMistakes.java:93
+  282.  47.164s  db blocks "UPDATE job SET last_run = now()" for session 3 of n1 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2  ClassicMistakes.java:93
+  307.  51.100s  db blocks "UPDATE job SET last_run = now()" for session 3 of n2 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2 and session 3 of n1  ClassicMistakes.java:93
+  336.  68.170s  db blocks "UPDATE job SET last_run = now()" for session 4 of n1 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2 and session 3 of n1 and session 3 of n2  ClassicMistakes.java:93
+  361.  72.114s  db blocks "UPDATE job SET last_run = now()" for session 4 of n2 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2 and session 3 of n1 and session 3 of n2 and session 4 of n1  ClassicMistakes.java:93
+  388.  89.176s  db blocks "UPDATE job SET last_run = now()" for session 5 of n1 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2 and session 3 of n1 and session 3 of n2 and session 4 of n1 and session 4 of n2  ClassicMistakes.java:93
+  415.  93.128s  db blocks "UPDATE job SET last_run = now()" for session 5 of n2 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2 and session 3 of n1 and session 3 of n2 and session 4 of n1 and session 4 of n2 and session 5 of n1  ClassicMistakes.java:93
+  444. 110.182s  db blocks "UPDATE job SET last_run = now()" for session 6 of n1 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2 and session 3 of n1 and session 3 of n2 and session 4 of n1 and session 4 of n2 and session 5 of n1 and session 5 of n2  ClassicMistakes.java:93
+  467. 114.142s  db blocks "UPDATE job SET last_run = now()" for session 6 of n2 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2 and session 3 of n1 and session 3 of n2 and session 4 of n1 and session 4 of n2 and session 5 of n1 and session 5 of n2 and session 6 of n1  ClassicMistakes.java:93
+  498. 131.188s  db blocks "UPDATE job SET last_run = now()" for session 7 of n1 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2 and session 3 of n1 and session 3 of n2 and session 4 of n1 and session 4 of n2 and session 5 of n1 and session 5 of n2 and session 6 of n1 and session 6 of n2  ClassicMistakes.java:93
+  522. 135.155s  db blocks "UPDATE job SET last_run = now()" for session 7 of n2 behind a lock of session 1 of n1 and session 2 of n1 and session 2 of n2 and session 3 of n1 and session 3 of n2 and session 4 of n1 and session 4 of n2 and session 5 of n1 and session 5 of n2 and session 6 of n1 and session 6 of n2 and session 7 of n1  ClassicMistakes.java:93
+  It passes if the process is only killed in step 119, and the power stays on.

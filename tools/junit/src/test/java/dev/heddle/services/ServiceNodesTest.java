@@ -1,0 +1,92 @@
+package dev.heddle.services;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.Heddle;
+import dev.heddle.api.ApplicationMain;
+import dev.heddle.api.Fault;
+import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.Service;
+import dev.heddle.api.service.HttpService;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Services as nodes on the network of the application. */
+@Tag("long")
+class ServiceNodesTest {
+    private static String get(String url) throws IOException {
+        URLConnection connection = URI.create(url).toURL().openConnection();
+        connection.setConnectTimeout(1000);
+        connection.setReadTimeout(1000);
+        try (InputStream body = connection.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static HttpService<?> answering(String url, String body) {
+        return HttpService.of(url, call -> new HttpAnswer(200, body));
+    }
+
+    private static Scenario repeating(ApplicationMain call) {
+        return Scenario.processes(1, () -> {
+            while (true) {
+                Thread.sleep(2000);
+                call.run();
+            }
+        });
+    }
+
+    private static void finds(String exception, ScenarioSupplier scenario) {
+        String message = assertThrows(AssertionError.class,
+                () -> Heddle.settings().seed(1).executions(30).jobs(1).check(scenario)).getMessage();
+        assertTrue(message.contains(exception), message);
+    }
+
+    @Test
+    void aPartitionReachesAnHttpService() {
+        finds("SocketTimeoutException", () -> repeating(() -> get("http://rates.example.com/"))
+                .uses(answering("http://rates.example.com", "1.08")).tolerates(Fault.PARTITION));
+    }
+
+    @Test
+    void servicesCanShareAHostOrAPort() {
+        Heddle.settings().seed(1).executions(1).check(() -> {
+            List<String> urls = List.of("http://api.a.com", "http://api.b.com", "http://api.a.com:81",
+                    "http://localhost", "http://192.0.2.1", "http://n1:82");
+            return repeating(() -> {
+                for (String url : urls) {
+                    assertEquals(url, get(url));
+                }
+            }).uses(urls.stream().map(url -> answering(url, url)).toArray(Service<?>[]::new));
+        });
+    }
+
+    @Test
+    void aFailedCallReachesAServiceWithOrdinarySockets() {
+        finds("Connection reset", () -> repeating(() -> {
+            try (Socket socket = new Socket("counter", 7)) {
+                assertEquals(1, socket.getInputStream().read());
+            }
+        }).uses(Service.node("counter", 7, () -> {
+            try (ServerSocket server = new ServerSocket(7)) {
+                while (true) {
+                    try (Socket client = server.accept()) {
+                        client.getOutputStream().write(1);
+                    }
+                }
+            }
+        })).tolerates(Fault.SERVICE));
+    }
+}
