@@ -10,8 +10,6 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import liquibase.Liquibase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.DirectoryResourceAccessor;
@@ -44,7 +42,8 @@ class MigrationsTest {
             @Override
             public void handle(Event event, Context context) {
                 if (event == Event.AFTER_EACH_MIGRATE && new File("crashed-once").mkdir()) {
-                    Runtime.getRuntime().halt(9);
+                    // Without a fault, any other status would be a violation.
+                    Runtime.getRuntime().halt(0);
                 }
             }
         }).load().migrate();
@@ -68,11 +67,10 @@ class MigrationsTest {
 
     private static Scenario migrating(ApplicationMain migration) {
         var database = Postgres.at(URL);
-        // A halt within the first call of main would count as a mistake in the scenario.
-        return Scenario.processes(1, () -> Executors.newScheduledThreadPool(1).schedule(() -> {
+        return Scenario.processes(1, () -> {
             migration.run();
-            return null;
-        }, 2, TimeUnit.SECONDS)).uses(database).eventually("migrated", Duration.ofMinutes(1),
+            Thread.sleep(Long.MAX_VALUE);
+        }).uses(database).eventually("migrated", Duration.ofMinutes(1),
                 s -> s.of(database).keySet().containsAll(List.of("orders", "invoices")));
     }
 }
