@@ -3,6 +3,7 @@ package dev.heddle.jvm;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.world.Census;
@@ -181,7 +182,12 @@ public final class SimulatedProcess {
     /** Passes a request to end the JVM to the {@linkplain #onExit handler}. Returns false if there is none. */
     public boolean exits(int status, boolean orderly) {
         if (onExit != null) {
-            onExit.exits(status, orderly);
+            try {
+                onExit.exits(status, orderly);
+            } catch (HookError failedStart) {
+                // The application could catch this error, and go on after its exit.
+                jvm.world.threads().fail(failedStart);
+            }
         }
         return onExit != null;
     }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.FutureTask;
 import org.slf4j.LoggerFactory;
 
 /** Applications that fail to start in the usual ways, and others that only look like them. */
@@ -74,6 +75,10 @@ final class Starts {
 
     Scenario exitsOnAnotherThread() {
         return of(() -> new Thread(() -> Runtime.getRuntime().exit(3)).start());
+    }
+
+    Scenario exitsInAFuture() {
+        return of(() -> new Thread(new FutureTask<>(() -> Runtime.getRuntime().exit(3), null)).start());
     }
 
     Scenario printsItsError() {

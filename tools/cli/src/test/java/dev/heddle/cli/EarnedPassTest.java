@@ -32,6 +32,7 @@ class EarnedPassTest {
             givesUpSilently           | 2 | app did not come up in 5 of 5 executions: it looked up the host db
             retriesForEver            | 2 | it looked up the host db
             exitsOnAnotherThread      | 2 | the start of app called System.exit(3)
+            exitsInAFuture            | 2 | the start of app called System.exit(3)
             printsItsError            | 2 | no space
             lingers                   | 2 | it logged "cannot bind" without a fault
             oneOfTwoFails             | 2 | worker did not come up
