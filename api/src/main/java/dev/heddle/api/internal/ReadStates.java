@@ -95,6 +95,10 @@ public final class ReadStates implements States {
             this.nodes = nodes;
         }
 
+        boolean isOfService() {
+            return nodes.isEmpty();
+        }
+
         Violation violation(String id) {
             return Violation.of(id, nodes, getMessage());
         }

@@ -5,6 +5,7 @@ import dev.heddle.api.States;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.jvm.LockedStateException;
 import java.util.Map;
@@ -56,6 +57,9 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
                 return healthy ? null : states.violation(id);
             } catch (ReadStates.NodeDownException | LockedStateException unread) {
                 blockedSteps = states.metHandler ? blockedSteps + 1 : 0;
+                if (!judged && unread instanceof ReadStates.NodeDownException down && down.isOfService()) {
+                    cluster.remark(new Remark(Remark.Topic.UNREAD, id, down.getMessage()));
+                }
                 return null;
             }
         }

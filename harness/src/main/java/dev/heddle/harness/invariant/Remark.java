@@ -21,6 +21,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         CHECKED,
         /** The id of an invariant whose check reached a limit before it had a result. */
         UNDECIDED,
+        /** A clause that says why the property that is the subject could not read a service. */
+        UNREAD,
         /** No text. The subject is a process that came up, or did its work without an error. */
         CAME_UP,
         /** A clause that says why the process that is the subject did not come up, and what to do. */

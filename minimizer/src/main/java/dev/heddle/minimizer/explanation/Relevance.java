@@ -256,7 +256,8 @@ final class Relevance {
 
     /** Returns the variables that a step reads or writes. A file or a probe that it uses counts as both. */
     private List<String> variables(int step, Kind access) {
-        return execution.notes(step).stream().filter(note -> note.kind() == access || note.kind() == Kind.ACTION)
+        return execution.notes(step).stream().filter(note -> note.kind() == access || note.kind() == Kind.ACTION
+                || access == Kind.READ && note.about().startsWith(Note.TABLE))
                 .map(Note::about).filter(about -> !about.isEmpty()).toList();
     }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -137,9 +138,12 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     /** Returns a clause about actors or answers that a property has not found at some time. */
     private Optional<String> soughtInVain(Invariant invariant) {
+        return remarksOn(invariant, Topic.SOUGHT).findFirst();
+    }
+
+    private Stream<String> remarksOn(Invariant invariant, Topic topic) {
         return extent().remarks().keySet().stream()
-                .filter(remark -> remark.topic() == Topic.SOUGHT && remark.subject().equals(invariant.id()))
-                .map(Remark::text).findFirst();
+                .filter(remark -> remark.topic() == topic && remark.subject().equals(invariant.id())).map(Remark::text);
     }
 
     /** Returns a clause about each property and each behavior that the search never exercised. */
@@ -169,8 +173,10 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         if (invariant.isSituation()) {
             return "the situation " + invariant.id() + " never occurred";
         }
+        String unread = remarksOn(invariant, Topic.UNREAD).collect(Collectors.joining(", or "));
         return soughtInVain(invariant).map(clause -> clause + " (if there must be none, test the list with isEmpty())")
-                .orElse(invariant.id() + " was never checked, because it needs " + invariant.needs());
+                .orElse(invariant.id() + " was never checked, because "
+                        + (unread.isEmpty() ? "it needs " + invariant.needs() : unread));
     }
 
     /** Returns the scenario's own invariants, without the situations of {@code sometimes}. */

@@ -39,6 +39,13 @@ public final class CommittedRows {
                     + " AND (provolatile = 'v' OR pronamespace <> 'pg_catalog'::regnamespace"
                     + " OR proname ~ '^(now|age|pg_.*|txid_.*|.*_timestamp)$')";
 
+    /** Selects a session's statement, and the heads of its chains of waits, or in a deadlock its direct blockers. */
+    private static final String LOCK_WAIT = """
+            WITH RECURSIVE ahead (pid) AS (SELECT %1$s UNION SELECT unnest(pg_blocking_pids(pid)) FROM ahead)
+            SELECT query, coalesce((SELECT array_agg(pid) FROM ahead WHERE pg_blocking_pids(pid) = '{}'), blockers)
+            FROM pg_stat_get_activity(%1$s), pg_blocking_pids(%1$s) blockers WHERE blockers <> '{}'
+            """;
+
     private final ProcessTree server;
     private final ServiceProcess host;
     private final Map<DatabaseQuery, CachedResult> results = new HashMap<>();
@@ -53,7 +60,7 @@ public final class CommittedRows {
     /**
      * A statement that waits for a lock.
      *
-     * @param holders the process ids of the sessions that hold the lock, or are ahead in its queue
+     * @param holders the process ids of the sessions that it waits for, perhaps behind other waiting sessions
      */
     record LockWait(String sql, List<?> holders) {}
 
@@ -128,11 +135,8 @@ public final class CommittedRows {
 
     /** Returns the wait of a session, if it waits for a lock. */
     Optional<LockWait> lockWait(String database, int pid) {
-        return run(database, "SELECT query, pg_blocking_pids(pid) FROM pg_stat_get_activity(" + pid + ")").rows()
-                .stream()
-                .map(row -> new LockWait((String) row.get(0), (List<?>) row.get(1)))
-                .filter(wait -> !wait.holders.isEmpty())
-                .findFirst();
+        return run(database, LOCK_WAIT.formatted(pid)).rows().stream()
+                .map(row -> new LockWait((String) row.get(0), (List<?>) row.get(1))).findFirst();
     }
 
     private QueryResult run(String database, String sql) {

@@ -139,13 +139,13 @@ class PostgresTest {
     void aPropertySeesTheClockThroughAView() {
         fails("fresh violated", () -> {
             var database = Postgres.at(URL).sql("CREATE VIEW late AS SELECT WHERE now() > '2026-01-01 00:00:30Z'");
-            return running(database, connection -> {}).always("fresh", s -> database.rows("TABLE late").isEmpty());
+            return running(database, connection -> Thread.sleep(40_000)).always("fresh", s -> database.rows("TABLE late").isEmpty());
         });
     }
 
     @Test
     void aPropertyOnATableThatNeverExistsIsNoPass() {
-        fails("never existed", () -> {
+        fails("relation \"typo\" does not exist", () -> {
             var database = Postgres.at(URL);
             return running(database, connection -> {}).always("empty", s -> database.rows("TABLE typo").isEmpty());
         });
