@@ -66,7 +66,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             List<String> recorded = executed == null ? List.of() : executed.header().servers();
             List<String> ran = Remark.Topic.SERVER.textsIn(caveats.remarks());
             return recorded.isEmpty() || recorded.containsAll(ran) ? List.of()
-                    : List.of("note: the schedule was recorded with " + String.join(", ", recorded) + ", but this replay"
+                    : List.of("note: the schedule was recorded with " + String.join(", ", recorded)
+                            + ", but this replay"
                             + " used " + String.join(", ", ran) + "; only the same major version repeats exactly");
         }
 

@@ -102,8 +102,9 @@ final class Worker extends Thread {
             return new Find(campaign.upcoming(), outcome, new Schedule(h, List.of()));
         }
         try {
-            Header own = h.withSeed(coordinator.world().seed()).withServers(coordinator.world().port().servers().values())
-                    .withViolation(outcome instanceof Outcome.Violated v ? v.violation().shape() : "");
+            Header own =
+                    h.withSeed(coordinator.world().seed()).withServers(coordinator.world().port().servers().values())
+                            .withViolation(outcome instanceof Outcome.Violated v ? v.violation().shape() : "");
             Schedule schedule = new Schedule(own, coordinator.events());
             return new Find(current, outcome, schedule, outcome instanceof Outcome.Violated violated
                     ? FindCauses.of(violated.violation(), violated.liveness() ? "" : coordinator.lastStep(), schedule)

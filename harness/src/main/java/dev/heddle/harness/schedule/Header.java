@@ -77,6 +77,7 @@ public record Header(
     }
 
     public Header withServers(Collection<String> others) {
-        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, violation, List.copyOf(others));
+        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, violation,
+                List.copyOf(others));
     }
 }

@@ -8,6 +8,7 @@ import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.net.Connection;
 import dev.heddle.jvm.net.WaitQueue;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -122,25 +123,34 @@ public final class LockstepService {
         }
 
         void takeTurn() {
-            if (process.hasEnded() || submitted) {
-                return;
+            if (!process.hasEnded() && !submitted) {
+                RealWorld.call(this::run).ifPresentOrElse(this::giveUp, this::afterTurn);
             }
+            LockstepService.this.reschedule();
+        }
+
+        private Optional<RunawayException> run() throws IOException {
             try {
-                RealWorld.run(() -> process.run(nowMicros(host)));
+                process.run(nowMicros(host));
+                return Optional.empty();
             } catch (RunawayException e) {
-                kill();
-                refuse(work() + ", and " + e.getMessage(),
-                        "let the request end by itself, because no virtual time passes"
-                                + " while a server computes; if it only needs more time, set -D" + Watchdog.PROPERTY
-                                + "=60s");
-                return;
+                return Optional.of(e);
             }
+        }
+
+        private void giveUp(RunawayException runaway) {
+            kill();
+            refuse(work() + ", and " + runaway.getMessage(), "let the request end by itself, because no virtual time"
+                    + " passes while a server computes; if it only needs more time, set -D" + Watchdog.PROPERTY
+                    + "=60s");
+        }
+
+        private void afterTurn() {
             process.refusal().ifPresent(attempt -> refuse(work() + ", which " + attempt,
                     "send the data through the client's connection; see docs/safety.md"));
             if (relay != null) {
                 relay.forwardReply();
             }
-            LockstepService.this.reschedule();
         }
 
         private String work() {

@@ -2,9 +2,10 @@ package dev.heddle.lockstep;
 
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.schedule.Form;
+import java.io.IOException;
 
 /** Thrown if a process does not end its turn. Its server can then only be closed. */
-public final class RunawayException extends RuntimeException {
+public final class RunawayException extends IOException {
     private static final long serialVersionUID = 1L;
 
     RunawayException() {

@@ -140,15 +140,15 @@ public final class CommittedRows {
     }
 
     private QueryResult run(String database, String sql) {
-        try {
-            return RealWorld.call(() -> {
-                if (session == null || !session.isUsable() || !session.database.equals(database)) {
-                    session = new AdminSession(server.connectToSnapshot(), database);
-                }
+        return RealWorld.call(() -> {
+            if (session == null || !session.isUsable() || !session.database.equals(database)) {
+                session = new AdminSession(server.connectToSnapshot(), database);
+            }
+            try {
                 return session.query(sql, LockstepService.nowMicros(host));
-            });
-        } catch (RunawayException e) {
-            throw HookError.wrong("the query '" + sql + "' of a property", "does not end: " + e.getMessage());
-        }
+            } catch (RunawayException e) {
+                throw HookError.wrong("the query '" + sql + "' of a property", "does not end: " + e.getMessage());
+            }
+        });
     }
 }

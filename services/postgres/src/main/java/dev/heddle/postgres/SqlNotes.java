@@ -142,7 +142,8 @@ final class SqlNotes {
                 .orElse(requests.open.element());
         if (statement != waiting) {
             waiting = statement;
-            note(Note.Kind.EVENT, "blocks " + forClient(statement) + " behind a lock of " + String.join(" and ", holders), statement);
+            note(Note.Kind.EVENT,
+                    "blocks " + forClient(statement) + " behind a lock of " + String.join(" and ", holders), statement);
         }
     }
 

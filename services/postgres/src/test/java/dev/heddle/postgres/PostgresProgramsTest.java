@@ -20,7 +20,8 @@ class PostgresProgramsTest {
     private String install(int major) throws IOException {
         Path directory = Files.createDirectories(parent.resolve(major + "/bin"));
         for (String program : List.of("postgres", "initdb", "psql")) {
-            assertTrue(Files.writeString(directory.resolve(program), "#!/bin/sh\necho 'postgres (PostgreSQL) " + major + ".1'")
+            assertTrue(Files
+                    .writeString(directory.resolve(program), "#!/bin/sh\necho 'postgres (PostgreSQL) " + major + ".1'")
                     .toFile().setExecutable(true));
         }
         return directory.toString();

@@ -29,7 +29,7 @@ class SqlTypeTest {
 
     @ParameterizedTest
     @CsvSource(quoteCharacter = '`', value = {"23, fffffffe, -2", "1700, 0002000040000002000c1388, -12.50",
-            "1082, 00000001, '2000-01-02'", "17, 00ff, '<2 bytes>'", "1043, 6869, 'hi'"})
+        "1082, 00000001, '2000-01-02'", "17, 00ff, '<2 bytes>'", "1043, 6869, 'hi'"})
     void showsBinaryValues(int oid, String hex, String literal) {
         assertEquals(literal, SqlType.literal(oid, true, HexFormat.of().parseHex(hex)));
     }

@@ -25,14 +25,16 @@ import java.util.function.Consumer;
  */
 final class BusyBank {
     private static final String URL = "jdbc:postgresql://db/bank?user=teller&password=secret&socketTimeout=10";
-    private static final String SCHEMA = """
-            CREATE EXTENSION "uuid-ossp";
-            CREATE TABLE accounts AS SELECT id, 100 AS balance, repeat('x', 500) AS padding, random() AS luck, now() AS opened
-                FROM generate_series(0, 2) id;
-            """;
-    private static final String UPDATE = "UPDATE accounts SET balance = balance + ? WHERE id = ? RETURNING ctid, xmin, luck,"
-            + " opened::text, pg_backend_pid(), clock_timestamp()::text, random(), gen_random_uuid(), uuid_generate_v4(),"
-            + " uuid_generate_v1(), pg_current_wal_insert_lsn(), (SELECT system_identifier FROM pg_control_system())";
+    private static final String SCHEMA =
+            """
+                    CREATE EXTENSION "uuid-ossp";
+                    CREATE TABLE accounts AS SELECT id, 100 AS balance, repeat('x', 500) AS padding, random() AS luck, now() AS opened
+                        FROM generate_series(0, 2) id;
+                    """;
+    private static final String UPDATE =
+            "UPDATE accounts SET balance = balance + ? WHERE id = ? RETURNING ctid, xmin, luck,"
+                    + " opened::text, pg_backend_pid(), clock_timestamp()::text, random(), gen_random_uuid(), uuid_generate_v4(),"
+                    + " uuid_generate_v1(), pg_current_wal_insert_lsn(), (SELECT system_identifier FROM pg_control_system())";
 
     private BusyBank() {}
 
@@ -58,8 +60,10 @@ final class BusyBank {
                 .tolerates(Fault.CRASH, Fault.SHUTDOWN, Fault.PARTITION, Fault.SERVICE, Fault.SLOW_SERVICE,
                         Fault.TOO_MANY_CONNECTIONS)
                 .serverFaults(0.4)
-                .always("money-stays", s -> database.rows("SELECT sum(balance) FROM accounts").get(0).get(0).equals(300L))
-                .eventually("transcribed", Duration.ofSeconds(1), s -> save((KeptTranscript) s.of(transcript), directory));
+                .always("money-stays",
+                        s -> database.rows("SELECT sum(balance) FROM accounts").get(0).get(0).equals(300L))
+                .eventually("transcribed", Duration.ofSeconds(1),
+                        s -> save((KeptTranscript) s.of(transcript), directory));
     }
 
     private static boolean save(KeptTranscript transcript, String directory) {

@@ -32,7 +32,8 @@ final class ClassicMistakes {
 
     static Scenario lostUpdate(Setup setup) {
         String lock = setup.bug("mistake", "the balance is read without a lock") ? "" : " FOR UPDATE";
-        var database = Postgres.at(URL).sql("CREATE TABLE account AS SELECT 0 AS balance; CREATE TABLE deposits (id text)");
+        var database =
+                Postgres.at(URL).sql("CREATE TABLE account AS SELECT 0 AS balance; CREATE TABLE deposits (id text)");
         return service(database, 1, (connection, id) -> {
             connection.setAutoCommit(false);
             int balance = first(prepare(connection, "SELECT balance FROM account" + lock).executeQuery());
@@ -80,7 +81,8 @@ final class ClassicMistakes {
             prepare(connection, forward).execute();
         }));
         return withFaults(Scenario.processes(shop, poller), database).clientsSend(shop, rng -> "POST /e" + rng.number())
-                .eventually("all-sent", RECOVERY, s -> database.rows("SELECT id FROM outbox EXCEPT TABLE sent").isEmpty());
+                .eventually("all-sent", RECOVERY,
+                        s -> database.rows("SELECT id FROM outbox EXCEPT TABLE sent").isEmpty());
     }
 
     static Scenario orphanedLock(Setup setup) {

@@ -34,7 +34,8 @@ class ClassicMistakesTest {
         Schedule saved = ScheduleFormat.read(Path.of("schedules", name + ".schedule"), Faults.VOCABULARY);
         Schedule fixed = new Schedule(saved.header().withBugs(List.of()), saved.events());
         try (ResolvedTarget target = FINDS.open(fixed.header())) {
-            assertEquals(new Outcome.Passed(), Replay.recording(fixed).run(target.target(), target.invariants()).outcome());
+            assertEquals(new Outcome.Passed(),
+                    Replay.recording(fixed).run(target.target(), target.invariants()).outcome());
         }
     }
 }

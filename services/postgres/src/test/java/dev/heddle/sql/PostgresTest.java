@@ -64,12 +64,14 @@ class PostgresTest {
 
     @Test
     void theOwnerNeedsHerPassword() {
-        passes(() -> running(Postgres.at(URL).user("ann", "it's secret").sql("CREATE USER bob PASSWORD 'scram'"), connection -> {
-            assertEquals("[[ann, shop]]", run(connection, "SELECT current_user, current_database()"));
-            assertEquals("28P01",
-                    assertThrows(SQLException.class, () -> DriverManager.getConnection(URL, "ann", "x")).getSQLState());
-            DriverManager.getConnection(URL, "bob", "scram").close();
-        }));
+        passes(() -> running(Postgres.at(URL).user("ann", "it's secret").sql("CREATE USER bob PASSWORD 'scram'"),
+                connection -> {
+                    assertEquals("[[ann, shop]]", run(connection, "SELECT current_user, current_database()"));
+                    assertEquals("28P01",
+                            assertThrows(SQLException.class, () -> DriverManager.getConnection(URL, "ann", "x"))
+                                    .getSQLState());
+                    DriverManager.getConnection(URL, "bob", "scram").close();
+                }));
     }
 
     @Test
@@ -116,7 +118,8 @@ class PostgresTest {
         passes(() -> {
             var database = Postgres.at(URL);
             return running(database, connection -> {}).always("typed", s -> database.rows(
-                    "SELECT 1, 2::int8, 1.50, true, NULL, '2026-01-02 05:00+02'::timestamptz, ARRAY[1, 2], '{}'::jsonb").get(0)
+                    "SELECT 1, 2::int8, 1.50, true, NULL, '2026-01-02 05:00+02'::timestamptz, ARRAY[1, 2], '{}'::jsonb")
+                    .get(0)
                     .equals(Arrays.asList(1, 2L, new BigDecimal("1.50"), true, null,
                             OffsetDateTime.parse("2026-01-02T03:00Z"), List.of(1, 2), "{}")));
         });
@@ -127,7 +130,8 @@ class PostgresTest {
         passes(() -> {
             var database = Postgres.at(URL);
             return running(database, connection -> {
-                for (String sql : List.of("CREATE TABLE t (n int)", "BEGIN", "INSERT INTO t VALUES (1)", "LOCK t", "ROLLBACK")) {
+                for (String sql : List.of("CREATE TABLE t (n int)", "BEGIN", "INSERT INTO t VALUES (1)", "LOCK t",
+                        "ROLLBACK")) {
                     run(connection, sql);
                 }
                 assertEquals("[[1]]", run(connection, "SELECT count(*) FROM pg_stat_activity WHERE datname = 'shop'"));
@@ -139,7 +143,8 @@ class PostgresTest {
     void aPropertySeesTheClockThroughAView() {
         fails("fresh violated", () -> {
             var database = Postgres.at(URL).sql("CREATE VIEW late AS SELECT WHERE now() > '2026-01-01 00:00:30Z'");
-            return running(database, connection -> Thread.sleep(40_000)).always("fresh", s -> database.rows("TABLE late").isEmpty());
+            return running(database, connection -> Thread.sleep(40_000)).always("fresh",
+                    s -> database.rows("TABLE late").isEmpty());
         });
     }
 
@@ -157,7 +162,8 @@ class PostgresTest {
             var database = Postgres.at(URL);
             return running(database, connection -> {}).always("empty", s -> s.of(database).isEmpty());
         });
-        String file = Pattern.compile("[\\w./-]+/\\w+\\.schedule").matcher(message).results().findFirst().orElseThrow().group();
+        String file = Pattern.compile("[\\w./-]+/\\w+\\.schedule").matcher(message).results().findFirst().orElseThrow()
+                .group();
         assertTrue(Files.readString(Path.of(file)).contains("servers: postgresql-" + PostgresServer.majorVersion()));
     }
 
@@ -165,13 +171,15 @@ class PostgresTest {
     void aPropertyCannotWrite() {
         fails("read-only transaction", () -> {
             var database = Postgres.at(URL);
-            return running(database, connection -> {}).always("writes", s -> database.rows("CREATE TABLE t ()").isEmpty());
+            return running(database, connection -> {}).always("writes",
+                    s -> database.rows("CREATE TABLE t ()").isEmpty());
         });
     }
 
     @Test
     void sqlCannotStartAProgram() {
-        fails("which starts a program", () -> running(Postgres.at(URL), one -> run(one, "COPY (SELECT) TO PROGRAM 'true'")));
+        fails("which starts a program",
+                () -> running(Postgres.at(URL), one -> run(one, "COPY (SELECT) TO PROGRAM 'true'")));
     }
 
     @Test
@@ -198,6 +206,7 @@ class PostgresTest {
 
     @Test
     void anInvalidSettingIsNamed() {
-        fails("unrecognized configuration parameter \"typo\"", () -> running(Postgres.at(URL).setting("typo", "1"), one -> {}));
+        fails("unrecognized configuration parameter \"typo\"",
+                () -> running(Postgres.at(URL).setting("typo", "1"), one -> {}));
     }
 }

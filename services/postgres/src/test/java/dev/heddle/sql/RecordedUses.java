@@ -32,7 +32,8 @@ final class RecordedUses {
     private static final String RESET = "drop schema public cascade; create schema public;"
             + " create table t (id int primary key, n int not null); insert into t values (1, 10), (2, 20)";
     private static final Map<String, Integer> LEVELS = Map.of("read-committed", Connection.TRANSACTION_READ_COMMITTED,
-            "repeatable-read", Connection.TRANSACTION_REPEATABLE_READ, "serializable", Connection.TRANSACTION_SERIALIZABLE);
+            "repeatable-read", Connection.TRANSACTION_REPEATABLE_READ, "serializable",
+            Connection.TRANSACTION_SERIALIZABLE);
 
     private final Connection connection;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
@@ -94,7 +95,8 @@ final class RecordedUses {
         try {
             return call(words[0], words[1].strip());
         } catch (SQLException e) {
-            return "error " + e.getSQLState() + (words[0].equals("!catch") ? " as " + e.getClass().getSimpleName() : "");
+            return "error " + e.getSQLState()
+                    + (words[0].equals("!catch") ? " as " + e.getClass().getSimpleName() : "");
         }
     }
 

@@ -26,7 +26,8 @@ import org.w3c.dom.NodeList;
  */
 class UsersBuildTest {
     private static final List<String> ARTIFACTS =
-            List.of("heddle-akka", "heddle-pekko", "heddle-junit", "heddle-kafka", "heddle-postgres", "heddle-raft-invariants");
+            List.of("heddle-akka", "heddle-pekko", "heddle-junit", "heddle-kafka", "heddle-postgres",
+                    "heddle-raft-invariants");
 
     /** The dependencies that a build inherits, unless they are relocated into the jar. */
     private static final String INHERITED = "/project/dependencies/dependency"

@@ -104,7 +104,8 @@ public final class TargetOptions {
             throw new UsageException("--nodes must be from 1 to " + MAX_NODES + ", was " + nodes);
         }
         return new Header(
-                target, nodes, networkKind(), seed, ids(bugs), targetOptions(target), timing(), Checks.DEFAULT, "", List.of());
+                target, nodes, networkKind(), seed, ids(bugs), targetOptions(target), timing(), Checks.DEFAULT, "",
+                List.of());
     }
 
     /**
