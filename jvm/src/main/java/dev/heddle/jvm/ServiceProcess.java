@@ -16,7 +16,7 @@ import java.util.function.Function;
  * @param portNumber the TCP port
  */
 public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portNumber) {
-    /** Returns the server that the calling process consists of. */
+    /** Returns the calling process as a server. */
     public static ServiceProcess current(int portNumber) {
         SimulatedProcess process = SimulatedProcess.current();
         return new ServiceProcess(process, process.node().endpoint(), portNumber);
@@ -64,7 +64,6 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
             }
         }, () -> {
             if (port().losesCall()) {
-                client.peerNode().loseService();
                 client.abort();
             }
             code.run();
@@ -118,7 +117,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
             scheduled = true;
             String name = "request-" + connection.remote().getPort();
             if (connection.peerNode() == server.process.node()) {
-                // Bytes within a machine arrive at once, so this step stands for their way.
+                // Bytes within a machine arrive at once, so this step models their transit time.
                 server.submitFor(connection, name, this::read);
             } else {
                 Endpoint running = server.port().running();

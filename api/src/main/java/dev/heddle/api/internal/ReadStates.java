@@ -95,7 +95,8 @@ public final class ReadStates implements States {
             this.nodes = nodes;
         }
 
-        boolean isOfService() {
+        /** Returns true if all nodes run, but the data are missing or locked. */
+        boolean isOfData() {
             return nodes.isEmpty();
         }
 

@@ -39,7 +39,7 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
         private boolean judged;
         private long steps;
 
-        /** The number of the latest steps after which an actor that the property reads was in a handler. */
+        /** The number of the latest steps after which an actor was in a handler, or a table could not be read. */
         private long blockedSteps;
 
         @Override
@@ -56,9 +56,10 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
                 judged |= states.tested;
                 return healthy ? null : states.violation(id);
             } catch (ReadStates.NodeDownException | LockedStateException unread) {
-                blockedSteps = states.metHandler ? blockedSteps + 1 : 0;
-                if (!judged && unread instanceof ReadStates.NodeDownException down && down.isOfService()) {
-                    cluster.remark(new Remark(Remark.Topic.UNREAD, id, down.getMessage()));
+                boolean ofData = unread instanceof ReadStates.NodeDownException down && down.isOfData();
+                blockedSteps = states.metHandler || ofData ? blockedSteps + 1 : 0;
+                if (ofData && blockedSteps == 1) {
+                    cluster.remark(new Remark(Remark.Topic.UNREAD, id, unread.getMessage()));
                 }
                 return null;
             }

@@ -95,15 +95,15 @@ public final class FailureTracker {
         boolean down = uncaught.node() >= 0 && !nodes.all().get(uncaught.node()).up();
         if (!down && !refusals.isEmpty() && UncontrolledBehavior.isRefusal(uncaught.cause())) {
             uncontrolled(refusals.get(refusals.size() - 1));
-        } else if (failure == null && !down && !isInjected(uncaught)) {
+        } else if (failure == null && !down && !InjectedException.causes(uncaught.cause())) {
             failure = uncaught;
         }
     }
 
-    /** Returns true if an exception is the direct result of a fault. */
-    public boolean isInjected(Failure uncaught) {
-        return InjectedException.causes(uncaught.cause()) || uncaught.node() >= 0
-                && nodes.all().get(uncaught.node()).hasLostService() && SqlErrors.meansUnavailable(uncaught.cause());
+    /** Returns true if a driver reports an unreachable database server, and a fault can explain that. */
+    public boolean isOutage(Throwable thrown) {
+        return !faultFree && nodes.all().stream().filter(Node::limitsConnections).anyMatch(
+                server -> SqlErrors.meansUnavailable(thrown) || server.wasFull() && SqlErrors.meansFull(thrown));
     }
 
     /** Returns the deadlock that the step completed, or null. */

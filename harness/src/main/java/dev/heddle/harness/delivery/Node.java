@@ -21,7 +21,7 @@ public final class Node {
     private long crashSeed;
     private boolean lostPower;
     private boolean usesTcp;
-    private boolean lostService;
+    private boolean wasFull;
     private boolean limitsConnections;
     private long fullUntilNanos;
     /** The time until which the node handles nothing. */
@@ -110,13 +110,9 @@ public final class Node {
         service = true;
     }
 
-    /** Records that a fault has broken or prevented a connection from this incarnation to a service. */
-    public void loseService() {
-        lostService = true;
-    }
-
-    public boolean hasLostService() {
-        return lostService;
+    /** Returns true if a fault has taken the free connections of the node's server in this execution. */
+    boolean wasFull() {
+        return wasFull;
     }
 
     /** Records that a server on this node accepts only a limited number of connections. */
@@ -135,6 +131,7 @@ public final class Node {
 
     public void fullUntilNanos(long nanos) {
         fullUntilNanos = nanos;
+        wasFull |= nanos > 0;
     }
 
     /** Returns the version with which the node last started. */
@@ -244,6 +241,7 @@ public final class Node {
         lostPower = false;
         usesTcp = false;
         limitsConnections = false;
+        wasFull = false;
         up = false;
         reserved = false;
         handle = null;
@@ -264,7 +262,6 @@ public final class Node {
         incarnation++;
         version = deployed;
         lostPower = false;
-        lostService = false;
         fullUntilNanos = 0;
         monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;

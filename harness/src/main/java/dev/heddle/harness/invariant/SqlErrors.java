@@ -7,14 +7,20 @@ import java.util.regex.Pattern;
 
 /** The exceptions by which JDBC and R2DBC report errors of a database. */
 public final class SqlErrors {
-    /** The SQLSTATEs of a broken connection, of a server that shuts down or starts, and of too many connections. */
-    private static final Pattern UNAVAILABLE = Pattern.compile("08...|57P0[1-3]|53300");
+    /** The SQLSTATEs of a broken connection, and of a server that shuts down or starts. */
+    private static final Pattern UNAVAILABLE = Pattern.compile("080..|57P0[1-3]");
+    private static final String TOO_MANY_CONNECTIONS = "53300";
 
     private SqlErrors() {}
 
     /** Returns true if an exception, or one of its causes, says that the database cannot be reached. */
     public static boolean meansUnavailable(Throwable thrown) {
         return hasState(thrown, state -> state != null && UNAVAILABLE.matcher(state).matches());
+    }
+
+    /** Returns true if an exception, or one of its causes, says that the database has too many connections. */
+    public static boolean meansFull(Throwable thrown) {
+        return hasState(thrown, TOO_MANY_CONNECTIONS::equals);
     }
 
     /** Returns true if an exception or a cause comes from a driver, and its SQLSTATE, which may be null, matches. */

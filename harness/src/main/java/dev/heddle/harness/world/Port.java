@@ -23,6 +23,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.random.NodeRandom;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +47,7 @@ public final class Port {
     private final StepContext context;
     private final ApplicationLog log;
     private final Set<Remark> remarks = new HashSet<>();
-    private final SortedMap<String, String> servers = new TreeMap<>();
+    final SortedMap<String, String> servers = new TreeMap<>();
 
     Port(
             Endpoints endpoints, PendingEvents pendingEvents, ClientHistory clients, FailureTracker failures,
@@ -214,12 +215,19 @@ public final class Port {
 
     /** Reports an exception that left a handler. Consequences of injected faults are ignored. */
     public void failed(Failure uncaught) {
-        failures.failed(uncaught);
+        if (!excusesOutage(uncaught.cause())) {
+            failures.failed(uncaught);
+        }
     }
 
-    /** Returns true if an exception is the direct result of a fault, so that {@link #failed} ignores it. */
-    public boolean isInjected(Failure uncaught) {
-        return failures.isInjected(uncaught);
+    /** Returns true, and leaves a remark, if an exception says that a fault has made a database server unreachable. */
+    public boolean excusesOutage(Throwable thrown) {
+        boolean excused = failures.isOutage(thrown);
+        if (excused) {
+            remark(new Remark(Remark.Topic.SOUGHT, "an uncaught exception for a lost database connection was blamed on"
+                    + " a fault (check the recovery with an eventually property)"));
+        }
+        return excused;
     }
 
     /** Reports a server outside the JVM. An execution repeats only with the same major version of it. */
@@ -230,7 +238,7 @@ public final class Port {
 
     /** Returns the servers outside the JVM that this execution has started, like {@code postgresql-15}, by product. */
     public SortedMap<String, String> servers() {
-        return servers;
+        return Collections.unmodifiableSortedMap(servers);
     }
 
     /** Returns false after the first fault. The target may drop messages then, and need not report them. */

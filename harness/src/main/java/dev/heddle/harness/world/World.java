@@ -107,7 +107,7 @@ public final class World {
         failures.clear();
         preemptions.clear();
         census.clear();
-        port.servers().clear();
+        port.servers.clear();
         operator.startedFirst = 0;
         cluster.forget();
     }

@@ -108,10 +108,17 @@ public final class Connection {
         keepAlive = () -> Retransmission.Plan.ofKeepAlive(idleSeconds, intervalSeconds, probes);
     }
 
+    /** Makes this end give up on a silent peer after some time, as {@code TCP_USER_TIMEOUT} does; 0 for the default. */
+    public void userTimeout(int millis) {
+        retransmission.userTimeoutSeconds = (millis + 999L) / 1000;
+    }
+
     /** Returns the client's node if this connection leads to a {@linkplain Node#isService service}, or else null. */
     Node serviceClient() {
-        Node server = listeners == null ? node : peerNode;
-        return server == null || !server.isService() ? null : listeners == null ? peerNode : node;
+        boolean accepted = listeners == null;
+        Node server = accepted ? node : peerNode;
+        Node client = accepted ? peerNode : node;
+        return server != null && server.isService() ? client : null;
     }
 
     /** Returns true if a wiretap names the requests of this connection. */
@@ -148,9 +155,6 @@ public final class Connection {
         boolean ends = kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET;
         if (ends && !isExternal() && peerNode != null && !isRoutineEnd(kind)) {
             StepNotes.note(Note.Kind.EVENT, () -> describeEnd(kind));
-        }
-        if (kind == Segment.Kind.RESET && serviceClient() != null && !port.faultFree()) {
-            serviceClient().loseService();
         }
         transmit(() -> new Segment(this, kind, arrives), arrives);
     }

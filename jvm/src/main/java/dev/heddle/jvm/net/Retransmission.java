@@ -22,6 +22,9 @@ final class Retransmission {
         }
     }
 
+    /** The time that replaces the end of each plan, or 0. */
+    long userTimeoutSeconds;
+
     private final Connection connection;
     private final Port port;
     private Plan plan;
@@ -48,7 +51,9 @@ final class Retransmission {
     }
 
     private void pause(long waitedSeconds, long seconds) {
-        long total = Math.min(waitedSeconds + seconds, plan.giveUpSeconds);
+        long giveUpSeconds =
+                userTimeoutSeconds == 0 ? plan.giveUpSeconds : Math.max(userTimeoutSeconds, plan.firstPauseSeconds);
+        long total = Math.min(waitedSeconds + seconds, giveUpSeconds);
         long dueNanos = port.nowNanos() + TimeUnit.SECONDS.toNanos(total - waitedSeconds);
         next = new EnvironmentTimer(connection.node(), "tcp-retransmission", dueNanos, () -> {
             if (connection.isOver()) {
@@ -59,7 +64,7 @@ final class Retransmission {
             } else if (!Segment.isOff(connection.peerNode)) {
                 plan = null;
                 connection.probe();
-            } else if (total == plan.giveUpSeconds) {
+            } else if (total == giveUpSeconds) {
                 connection.abort();
             } else {
                 pause(total, Math.min(2 * seconds, plan.longestPauseSeconds));

@@ -130,7 +130,7 @@ public final class TcpNetwork {
     }
 
     /**
-     * Leads all connections for an address to a node, even while that node is down. Several services can have the same
+     * Routes all connections for an address to a node, even while that node is down. Several services can have the same
      * host, which may also be {@code localhost} or an IP address.
      *
      * @param service null to refuse all connections

@@ -47,11 +47,12 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         }
         Replay.Result lenient = replay(true);
         CaseResult result = judged(lenient,
-                " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)");
+                " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)")
+                .with(lenient.otherServers());
         return result.status() != TestStatus.PASSED ? result : new CaseResult(TestStatus.SKIPPED,
                 "shows no violation, but no longer replays exactly: " + where,
                 List.of(expected, "  This is normal after the bug was fixed. If messages have changed, record the"
-                        + " schedule again by fuzzing with the bug, or remove the file."));
+                        + " schedule again by fuzzing with the bug, or remove the file.")).with(lenient.otherServers());
     }
 
     private Replay.Result replay(boolean lenient) {

@@ -115,7 +115,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         if (undecided > 0 && undecided >= decided || isAtLeastHalf(unsettled)) {
             return Optional.of(property.id() + " is undecided in " + share(Math.max(undecided, unsettled))
                     + (property.appliesToEachExecution()
-                            ? ", because an actor that it reads was in a handler most of the time; end that wait"
+                            ? ", because " + obstacle(property)
                             : ", because they reached a limit; " + AT_LIMIT));
         }
         if (decided == 0) {
@@ -125,6 +125,13 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         // Answers and actors of some class may be rare, as refusals are.
         return when(isSeldomChecked(property) && soughtInVain(property).isEmpty(), seldomChecked(property)
                 + ", because it needs " + property.needs() + "; guard it with isUp, or keep those nodes running");
+    }
+
+    /** Returns the reason why a property could not read the state for most of an execution, and the remedy. */
+    private String obstacle(Invariant property) {
+        String unread = remarksOn(property, Topic.UNREAD).collect(Collectors.joining(", or "));
+        return unread.isEmpty() ? "an actor that it reads was in a handler most of the time; end that wait"
+                : unread + "; correct the query, or the application";
     }
 
     private boolean isSeldomChecked(Invariant invariant) {
@@ -173,10 +180,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         if (invariant.isSituation()) {
             return "the situation " + invariant.id() + " never occurred";
         }
-        String unread = remarksOn(invariant, Topic.UNREAD).collect(Collectors.joining(", or "));
         return soughtInVain(invariant).map(clause -> clause + " (if there must be none, test the list with isEmpty())")
-                .orElse(invariant.id() + " was never checked, because "
-                        + (unread.isEmpty() ? "it needs " + invariant.needs() : unread));
+                .orElse(invariant.id() + " was never checked, because it needs " + invariant.needs());
     }
 
     /** Returns the scenario's own invariants, without the situations of {@code sometimes}. */

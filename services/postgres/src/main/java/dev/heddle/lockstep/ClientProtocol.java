@@ -1,9 +1,9 @@
 package dev.heddle.lockstep;
 
-/** The knowledge of one connection's protocol that a {@link LockstepService} needs. */
+/** The protocol-specific callbacks for one connection of a {@link LockstepService}. */
 public interface ClientProtocol {
     /** Called when bytes have arrived. Returns false if the protocol has turned the client away by itself. */
-    boolean admits();
+    boolean tryAdmit();
 
     /** Called after each turn of the client's process. Returns the name of its output in schedules, or null. */
     String replied(LockstepProcess process, byte[] output);

@@ -9,11 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** The client's end of a real connection to a {@link LockstepProcess}. It buffers without a limit, and never waits. */
+/** The client's end of a real connection to a {@link LockstepProcess}. It buffers all bytes, and never waits. */
 public final class ClientSocket {
     /** Less output than this cannot fill the buffer of a socket. */
     private static final int SMALL_BYTES = 2048;
     private static final int CHUNK_BYTES = 16 * 1024;
+    private static final int MAX_REPLY_MEBIBYTES = 128;
 
     private final SocketChannel channel;
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
@@ -46,8 +47,11 @@ public final class ClientSocket {
     }
 
     /** Moves bytes in both directions. Returns true if that may let a blocked process go on. */
-    boolean transfer() {
+    boolean transfer() throws RunawayException {
         int before = received.size();
+        if (before >> 20 >= MAX_REPLY_MEBIBYTES) {
+            throw new RunawayException("sent " + MAX_REPLY_MEBIBYTES + " MiB");
+        }
         long written = 0;
         try {
             while (channel.read(chunk.clear()) > 0) {

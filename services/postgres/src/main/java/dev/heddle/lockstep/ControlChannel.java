@@ -1,6 +1,7 @@
 package dev.heddle.lockstep;
 
 import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.schedule.Form;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -32,14 +33,13 @@ final class ControlChannel {
     final long realPid;
 
     private final SocketChannel channel;
-    private final Selector selector;
+    private final SelectionKey key;
     private final ByteBuffer input = buffer(BUFFERED_MESSAGES).flip();
 
     ControlChannel(SocketChannel channel, Selector selector, long realPid) throws IOException {
         this.channel = channel;
-        this.selector = selector;
         this.realPid = realPid;
-        channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+        key = channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
     }
 
     private static ByteBuffer buffer(int messages) {
@@ -60,22 +60,30 @@ final class ControlChannel {
      * @throws RunawayException if the process computes or sleeps for longer than one step may take
      */
     ProcessReport receive() throws IOException {
+        key.interestOps(SelectionKey.OP_READ);
         Duration cpuAtFirst = null;
         Duration asleep = Duration.ZERO;
         while (input.remaining() < MESSAGE_BYTES) {
-            if (selector.select(key -> {}, SAMPLE_MILLIS) == 0) {
+            if (key.selector().select(this::muteIfForeign, SAMPLE_MILLIS) == 0) {
                 Duration cpu =
                         ProcessHandle.of(realPid).flatMap(own -> own.info().totalCpuDuration()).orElse(Duration.ZERO);
                 cpuAtFirst = cpuAtFirst == null ? cpu : cpuAtFirst;
                 asleep = asleep.plusMillis(isAsleep() ? SAMPLE_MILLIS : 0);
                 if (cpu.minus(cpuAtFirst).plus(asleep).toNanos() > Watchdog.stepLimitNanos()) {
-                    throw new RunawayException();
+                    throw new RunawayException("worked for " + Form.seconds(Watchdog.stepLimitNanos()));
                 }
             } else if (!fill()) {
                 return new ProcessReport(ReportKind.ENDED, 0, 0);
             }
         }
         return new ProcessReport(ReportKind.values()[(int) input.getLong()], input.getLong(), input.getLong());
+    }
+
+    /** Ignores a process that was killed outside of its turn. Its channel would stay readable. */
+    private void muteIfForeign(SelectionKey ready) {
+        if (ready != key) {
+            ready.interestOps(0);
+        }
     }
 
     private boolean fill() {

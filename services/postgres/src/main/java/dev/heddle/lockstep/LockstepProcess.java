@@ -19,6 +19,7 @@ public final class LockstepProcess {
     private static final int TCP_KEEPIDLE = 4;
     private static final int TCP_KEEPINTVL = 5;
     private static final int TCP_KEEPCNT = 6;
+    private static final int TCP_USER_TIMEOUT = 18;
 
     final ControlChannel control;
     /** The TCP options of the client's socket, by their numbers. The initial values are the defaults of Linux. */
@@ -78,6 +79,7 @@ public final class LockstepProcess {
     /** Gives the simulated connection the options that the process has set on its socket. */
     void configure(Connection connection) {
         connection.keepAlive(options.get(TCP_KEEPIDLE), options.get(TCP_KEEPINTVL), options.get(TCP_KEEPCNT));
+        connection.userTimeout(options.getOrDefault(TCP_USER_TIMEOUT, 0));
     }
 
     /**
@@ -103,7 +105,7 @@ public final class LockstepProcess {
         }
     }
 
-    private boolean transfer() {
+    private boolean transfer() throws RunawayException {
         return client != null && client.transfer();
     }
 

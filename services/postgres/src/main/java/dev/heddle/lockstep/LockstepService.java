@@ -75,8 +75,8 @@ public final class LockstepService {
             freePort.run();
             awaitingEnd.signal();
             if (!stopping) {
-                throw HookError.wrong("the real server " + host.owner().name(),
-                        "has ended by itself: " + RealWorld.call(tree::lastOutput));
+                throw HookError.wrong("the server " + host.owner().name(),
+                        "exited unexpectedly: " + RealWorld.call(tree::lastOutput));
             }
         }
     }
@@ -177,7 +177,7 @@ public final class LockstepService {
 
         void forwardRequest() {
             byte[] request = connection.takeBytes();
-            if (!connection.isOver() && (tree.hasEnded() || !protocol.admits() || steps == null && !connect())) {
+            if (!connection.isOver() && (tree.hasEnded() || !protocol.tryAdmit() || steps == null && !connect())) {
                 connection.close();
             }
             if (steps == null) {
@@ -210,9 +210,6 @@ public final class LockstepService {
             byte[] reply = steps.process.client().take();
             steps.process.configure(connection);
             connection.writeAll(reply, protocol.replied(steps.process, reply));
-            if (stopping) {
-                connection.peerNode().loseService();
-            }
             if (steps.process.hasEnded()) {
                 connection.close();
             }

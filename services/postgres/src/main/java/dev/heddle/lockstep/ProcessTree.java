@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The real processes of a server that forks one for each client. Only one of them runs at a time, so their output
@@ -28,6 +29,7 @@ public final class ProcessTree implements AutoCloseable {
     private static final int ROOT_PID = 100;
     private static final long POLL_MILLIS = 100;
     private static final int LOG_LINES = 3;
+    private static final long EXIT_SECONDS = 10;
 
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final Selector selector = Selector.open();
@@ -52,7 +54,7 @@ public final class ProcessTree implements AutoCloseable {
     public ProcessTree(ServerDirectory directory, List<String> words, String socketName, long seed) throws IOException {
         Path controlSocket = directory.path().resolve("control");
         clientSocket = directory.path().resolve(socketName);
-        log = directory.path().resolveSibling(directory.path().getFileName() + ".log");
+        log = directory.log;
         Files.deleteIfExists(controlSocket);
         listener.bind(UnixDomainSocketAddress.of(controlSocket)).configureBlocking(false)
                 .register(selector, SelectionKey.OP_ACCEPT);
@@ -63,7 +65,8 @@ public final class ProcessTree implements AutoCloseable {
         program = command.start();
         while (selector.select(key -> {}, POLL_MILLIS) == 0) {
             if (!program.isAlive()) {
-                throw new IOException(words.get(0) + " has ended at once: " + lastOutput());
+                close();
+                throw new IOException(words.get(0) + " exited during startup: " + lastOutput());
             }
         }
         listener.keyFor(selector).interestOps(0);
@@ -108,7 +111,7 @@ public final class ProcessTree implements AutoCloseable {
     }
 
     private LockstepProcess nextInBackground() {
-        return processes.values().stream().filter(one -> one.runnable && one.client == null).findFirst().orElse(null);
+        return processes.values().stream().filter(process -> process.runnable && process.client == null).findFirst().orElse(null);
     }
 
     /**
@@ -205,7 +208,11 @@ public final class ProcessTree implements AutoCloseable {
         selector.close();
         program.getOutputStream().close();
         try {
-            program.waitFor();
+            // The root ends by itself, unless it is stuck in its turn.
+            if (!program.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
+                program.descendants().forEach(ProcessHandle::destroyForcibly);
+                program.destroyForcibly().waitFor();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -33,7 +33,7 @@ public final class RealWorld {
             try {
                 return code.call();
             } catch (IOException | InterruptedException e) {
-                throw HookError.threw("the control of a real server", e);
+                throw HookError.threw("the connection to an external server", e);
             } finally {
                 if (interrupted) {
                     Thread.currentThread().interrupt();

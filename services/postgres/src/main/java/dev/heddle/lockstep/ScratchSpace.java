@@ -21,7 +21,7 @@ public final class ScratchSpace {
     private static final int NOBODY = 65_534;
     /** The path of a Unix socket has at most 107 bytes, and LD_PRELOAD cannot quote a space or a colon. */
     private static final Pattern USABLE_PARENT = Pattern.compile("/[\\w./-]{0,55}");
-    /** The loop outlasts a server that still writes files. */
+    /** The removal is retried, because a server may still be writing. */
     private static final String JANITOR = """
             trap '' INT TERM HUP PIPE
             directory=$(mktemp -d "$1/heddle-servers-XXXXXX") || exit

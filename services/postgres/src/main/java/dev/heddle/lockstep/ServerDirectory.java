@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The private directory of one server, with its data, its sockets and its log. */
+/** The private directory of one server, with its data and its sockets. */
 public final class ServerDirectory implements AutoCloseable {
     /** The name of the data directory. */
     public static final String DATA = "data";
@@ -24,6 +24,8 @@ public final class ServerDirectory implements AutoCloseable {
     private static final FileTime UNTOUCHED = FileTime.fromMillis(0);
 
     final ScratchSpace space;
+    /** The file for the server's output, which only Heddle's user can open. */
+    final Path log;
 
     private final Path path;
     private final Path data;
@@ -31,6 +33,7 @@ public final class ServerDirectory implements AutoCloseable {
 
     ServerDirectory(ScratchSpace space, Path path) throws IOException {
         this.space = space;
+        log = Files.createTempFile(path.getParent(), "server", ".log");
         this.path = space.handOver(Files.createDirectory(path));
         data = space.handOver(Files.createDirectory(path.resolve(DATA)));
     }

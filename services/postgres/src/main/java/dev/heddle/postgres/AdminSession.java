@@ -30,12 +30,13 @@ final class AdminSession {
     /** The rows of a query, or its error. */
     record QueryResult(List<List<Object>> rows, Optional<ServerError> error) {}
 
-    AdminSession(LockstepProcess backend, String database) {
+    /** @param asReplica true to use a connection slot for replication, which the application's sessions cannot take */
+    AdminSession(LockstepProcess backend, String database, boolean asReplica) {
         this.backend = backend;
         this.database = database;
         backend.client().send(WireMessage.encode(WireMessage.STARTUP,
                 PROTOCOL_3
-                        + String.join("\0", "user", Postmaster.ADMIN, "database", database, "options", OPTIONS, "\0")));
+                        + String.join("\0", "user", Postmaster.ADMIN, "database", database, "replication", asReplica ? "database" : "off", "options", OPTIONS, "\0")));
     }
 
     boolean isUsable() {
@@ -60,7 +61,7 @@ final class AdminSession {
             }
         }
         if (error == null && backend.hasEnded()) {
-            throw new IOException("PostgreSQL has ended during the query " + sql);
+            throw new IOException("PostgreSQL exited during the query " + sql);
         }
         return new QueryResult(List.copyOf(rows),
                 Optional.ofNullable(error == null && unfinished > 0 ? BLOCKED : error));

@@ -25,16 +25,19 @@ import java.util.stream.Collectors;
  * kept for as long as it cannot change.
  */
 public final class CommittedRows {
-    /** The SQLSTATEs of a missing table, column, schema or database, which a migration may still create. */
-    private static final Pattern MISSING = Pattern.compile("42P01|42703|3F000|3D000");
+    /** The SQLSTATEs of a missing table, column, function or other object, which a migration may still create. */
+    private static final Pattern MISSING = Pattern.compile("42P01|42703|3F000|3D000|42883|42704|55000");
     /** The SQLSTATEs of a locked table, and of a server that accepts no session now. */
     private static final Pattern BUSY = Pattern.compile("55P03|53300|57P03");
+    private static final Pattern FULL = Pattern.compile("53300");
+    /** The SQLSTATEs with which a snapshot fails to write a page, because its files are read-only. */
+    private static final Pattern CANNOT_EVICT = Pattern.compile("XX000|53000|58030");
     /** Matches the ways to read the clock or a sequence without calling a function. */
-    private static final Pattern UNSTORED =
+    private static final Pattern VOLATILE_READS =
             Pattern.compile("(?i)current_(date|time)|localtime|last_value|'(now|today|tomorrow|yesterday)'");
     private static final Pattern FUNCTION = Pattern.compile("(\\w+)\"?\\(");
     /** Selects the functions that may read more than committed rows. Most stable built-in ones only read settings. */
-    private static final String UNSTORED_FUNCTIONS =
+    private static final String VOLATILE_FUNCTIONS =
             "SELECT FROM pg_proc WHERE proname = ANY ('{%s}') AND provolatile <> 'i'"
                     + " AND (provolatile = 'v' OR pronamespace <> 'pg_catalog'::regnamespace"
                     + " OR proname ~ '^(now|age|pg_.*|txid_.*|.*_timestamp)$')";
@@ -110,11 +113,12 @@ public final class CommittedRows {
         if (result.error().isEmpty()) {
             stored.computeIfAbsent(query, this::readsOnlyTables);
         } else if (!fails(result, MISSING) && !fails(result, BUSY)) {
-            throw HookError.wrong("the query '" + query.sql + "' of a property", "has failed: " + result.error().get());
+            throw HookError.wrong("the query '" + query.sql + "' of a property", "failed: " + result.error().get()
+                    + (fails(result, CANNOT_EVICT) ? "; set shared_buffers to four times the size of the data" : ""));
         }
         if (!fails(result, BUSY)) {
             host.port().remark(new Remark(result.error().isEmpty() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
-                    "the query '" + query.sql + "', which names a table or a column that never existed"));
+                    "the query '" + query.sql + "', which names an object that never existed"));
         }
         return result;
     }
@@ -128,9 +132,9 @@ public final class CommittedRows {
         QueryResult plan = run(query.database, "EXPLAIN (VERBOSE, COSTS OFF) " + query.sql);
         String text = query.sql + plan.rows();
         String functions = FUNCTION.matcher(text).results().map(call -> call.group(1)).collect(Collectors.joining(","));
-        return plan.error().isEmpty() && !UNSTORED.matcher(text).find()
+        return plan.error().isEmpty() && !VOLATILE_READS.matcher(text).find()
                 && (functions.isEmpty()
-                        || run(query.database, UNSTORED_FUNCTIONS.formatted(functions)).rows().isEmpty());
+                        || run(query.database, VOLATILE_FUNCTIONS.formatted(functions)).rows().isEmpty());
     }
 
     /** Returns the wait of a session, if it waits for a lock. */
@@ -140,9 +144,14 @@ public final class CommittedRows {
     }
 
     private QueryResult run(String database, String sql) {
+        QueryResult result = run(database, sql, false);
+        return fails(result, FULL) ? run(database, sql, true) : result;
+    }
+
+    private QueryResult run(String database, String sql, boolean asReplica) {
         return RealWorld.call(() -> {
             if (session == null || !session.isUsable() || !session.database.equals(database)) {
-                session = new AdminSession(server.connectToSnapshot(), database);
+                session = new AdminSession(server.connectToSnapshot(), database, asReplica);
             }
             try {
                 return session.query(sql, LockstepService.nowMicros(host));

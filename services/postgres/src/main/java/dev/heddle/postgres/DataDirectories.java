@@ -41,7 +41,7 @@ final class DataDirectories {
                     "--locale-provider=icu", "--icu-locale=en-US", "--wal-segsize=1", "--no-sync")));
             return directory.save().with("postgresql.conf", Postmaster.DEFAULTS);
         } catch (IOException e) {
-            throw HookError.wrong("initdb in " + programs.directory(), "has failed: " + e.getMessage() + "; use a build"
+            throw HookError.wrong("initdb in " + programs.directory(), "failed: " + e.getMessage() + "; use a build"
                     + " with ICU, and if Heddle runs as root, one that the user nobody can read");
         }
     }
@@ -73,7 +73,9 @@ final class DataDirectories {
             // The method md5 also accepts the SCRAM passwords that scripts set.
             directory.restore(empty.with("pg_hba.conf", "local all all trust\nhost all all all "
                     + (setup.owner().password().isEmpty() ? "trust" : "md5") + "\n"));
-            try (ProcessTree server = Postmaster.start(directory, setup, 0, beginMicros)) {
+            // Background workers would run at moments that depend on the real speed of psql.
+            DatabaseSetup quiet = setup.withSetting("max_worker_processes", "0");
+            try (ProcessTree server = Postmaster.start(directory, quiet, 0, beginMicros)) {
                 new InitScripts(programs, directory, server, beginMicros).runAndShutDown(setup);
             }
             return directory.save();

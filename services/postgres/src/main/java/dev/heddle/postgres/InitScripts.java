@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The creation of a database and its owner, and the run of the user's scripts, with the real {@code psql}. */
+/** A runner that creates a database and its owner, and runs the user's scripts, with the real {@code psql}. */
 final class InitScripts {
     /** The owner's password is stored with MD5, because SCRAM would cost thousands of hashes for each connection. */
     private static final String CREATION = """
@@ -24,6 +24,8 @@ final class InitScripts {
             SELECT format('CREATE DATABASE %I OWNER %I STRATEGY file_copy', :'database', :'user')
                 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'database') \\gexec
             """;
+
+    private static final long MAX_SLEEP_MINUTES = 10;
 
     private final PostgresPrograms programs;
     private final ServerDirectory directory;
@@ -72,13 +74,17 @@ final class InitScripts {
                         "PGUSER", user, "PGDATABASE", database, "PGCLIENTENCODING", "UTF8", "PGOPTIONS",
                         "-c client_min_messages=error",
                         "LC_ALL", "C"));
+        long endMicros = nowMicros + TimeUnit.MINUTES.toMicros(MAX_SLEEP_MINUTES);
         Process psql = command.start();
         try {
             for (boolean ended = false; !ended; serve()) {
                 ended = psql.waitFor(1, TimeUnit.MILLISECONDS);
+                if (nowMicros > endMicros) {
+                    throw HookError.wrong(name, "still sleeps after " + MAX_SLEEP_MINUTES + " minutes; remove that wait");
+                }
             }
             if (psql.exitValue() != 0) {
-                throw HookError.wrong(name, "has failed: "
+                throw HookError.wrong(name, "failed: "
                         + Files.readString(errors).strip().replace("psql:<stdin>:", "line ").replaceAll("\\s+", " "));
             }
         } catch (RunawayException e) {

@@ -3,6 +3,7 @@ package dev.heddle.postgres;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.lockstep.RealWorld;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ record PostgresPrograms(Path directory, int majorVersion) {
      * @throws HookError if there is none
      */
     static PostgresPrograms find(Map<String, String> environment, List<Path> parents) {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            throw HookError.wrong("PostgreSQL", "runs in Heddle only on Linux; use a container or a virtual machine");
+        }
         String chosen = environment.getOrDefault(VARIABLE, "");
         if (!chosen.isEmpty()) {
             return Stream.of(Path.of(chosen), Path.of(chosen, "bin")).flatMap(PostgresPrograms::in).findFirst()
@@ -67,9 +71,13 @@ record PostgresPrograms(Path directory, int majorVersion) {
         if (!NEEDED.stream().map(directory::resolve).allMatch(Files::isExecutable)) {
             return Stream.empty();
         }
-        String printed = RealWorld
-                .call(() -> RealWorld
-                        .output(new ProcessBuilder(directory.resolve("postgres").toString(), "--version")));
+        String printed = RealWorld.call(() -> {
+            try {
+                return RealWorld.output(new ProcessBuilder(directory.resolve("postgres").toString(), "--version"));
+            } catch (IOException broken) {
+                return "";
+            }
+        });
         return VERSION.matcher(printed).results().map(version -> Integer.parseInt(version.group(1)))
                 .filter(major -> major >= OLDEST).map(major -> new PostgresPrograms(directory.toAbsolutePath(), major));
     }

@@ -27,6 +27,8 @@ public final class PostgresServer {
     /** The name under which schedules record the version. */
     public static final String PRODUCT = "postgresql";
 
+    private static final String DUPLICATE_OBJECT = "42710";
+
     private final DatabaseSetup setup;
     /** The users that exist, if the server accepts any name. */
     private final Set<String> users = new HashSet<>(Set.of(Postmaster.ADMIN));
@@ -75,7 +77,8 @@ public final class PostgresServer {
         host.process().node().limitConnections();
         host.port().runsServer(PRODUCT, majorVersion());
         host.port().remark(new Remark(Remark.Topic.SOUGHT,
-                "PostgreSQL's replicas, its power loss, and races between the rows of two statements (not simulated)"));
+                "PostgreSQL's replicas, its power loss, its keep-alives during a partition, and races between the"
+                        + " rows of two statements (not simulated)"));
     }
 
     /** Ends all sessions as {@code pg_ctl stop} does, and suspends the calling thread until the server has ended. */
@@ -91,7 +94,7 @@ public final class PostgresServer {
     /** Returns the reader for properties. Ends the evaluation of the calling property if the server is down. */
     public CommittedRows reader() {
         if (service == null || !service.isServing()) {
-            throw new ReadStates.NodeDownException(List.of(), "PostgreSQL is not running");
+            throw new ReadStates.NodeDownException(List.of(host == null ? PRODUCT : host.owner().name()), "PostgreSQL is not running");
         }
         return reader;
     }
@@ -99,10 +102,11 @@ public final class PostgresServer {
     private void createUser(String name) throws IOException {
         long nowMicros = LockstepService.nowMicros(host);
         LockstepProcess backend = tree.connect(ProcessTree.LOCAL_CLIENT, nowMicros).orElseThrow();
-        // An error means that a script has created the user, or shows again in the client's own login.
-        new AdminSession(backend, Postmaster.ADMIN)
-                .query("SET default_transaction_read_only = off; COMMIT; CREATE ROLE \""
-                        + name.replace("\"", "\"\"") + "\" SUPERUSER LOGIN", nowMicros);
+        var result = new AdminSession(backend, Postmaster.ADMIN, false).query("SET default_transaction_read_only = off;"
+                + " COMMIT; CREATE ROLE \"" + name.replace("\"", "\"\"") + "\" SUPERUSER LOGIN", nowMicros);
+        if (result.error().filter(error -> !error.sqlState().equals(DUPLICATE_OBJECT)).isEmpty()) {
+            users.add(name);
+        }
         backend.client().endOutput();
         if (!backend.hasEnded()) {
             backend.run(nowMicros);
@@ -130,16 +134,15 @@ public final class PostgresServer {
         }
 
         @Override
-        public boolean admits() {
+        public boolean tryAdmit() {
             if (admitted || requests.user().isEmpty() || !service.isServing()) {
                 return true;
             } else if (host.port().nowNanos() < host.process().node().fullUntilNanos()) {
                 byte[] rejection =
                         WireMessage.encode('E', "SFATAL\0VFATAL\0C53300\0Msorry, too many clients already\0\0");
-                connection.peerNode().loseService();
                 connection.writeAll(rejection, notes.replied(rejection));
                 return false;
-            } else if (setup.owner().user().isEmpty() && users.add(requests.user())) {
+            } else if (setup.owner().user().isEmpty() && !users.contains(requests.user())) {
                 RealWorld.run(() -> createUser(requests.user()));
             }
             admitted = true;

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The start of PostgreSQL's main process. */
+/** A launcher for PostgreSQL's main process. */
 final class Postmaster {
     /** The name of the first superuser, and of the first database. */
     static final String ADMIN = "postgres";
@@ -62,11 +62,15 @@ final class Postmaster {
         List<String> command = programs.command("postgres", "-D", ServerDirectory.DATA);
         settings.forEach((name, value) -> command.add("--" + name + "=" + value));
         ProcessTree tree = new ProcessTree(directory, command, ".s.PGSQL.5432", seed);
-        tree.runBackground(nowMicros);
-        if (tree.hasEnded()) {
+        try {
+            tree.runBackground(nowMicros);
+            if (tree.hasEnded()) {
+                throw new IOException(tree.lastOutput());
+            }
+            return tree;
+        } catch (IOException e) {
             tree.close();
-            throw HookError.wrong("PostgreSQL " + programs.majorVersion(), "does not start: " + tree.lastOutput());
+            throw HookError.wrong("PostgreSQL " + programs.majorVersion(), "does not start: " + e.getMessage());
         }
-        return tree;
     }
 }

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The reader of a server's replies to one client. It matches them with their statements, and tells explanations. */
+/** The reader of a server's replies to one client. It matches them with their statements, and records notes. */
 final class SqlNotes {
     private static final int MAX_ROWS = 3;
     private static final int MAX_ROW_LENGTH = 60;
-    /** Matches the summaries of the statements that drivers and pools send by themselves. */
-    private static final Pattern ROUTINE = Pattern.compile("begin|start|set|show|empty statement");
+    /** Matches the statements that drivers and pools send by themselves. */
+    private static final Pattern ROUTINE = Pattern.compile("(?i)\\s*((begin|start|set|show)\\b[^;]*)?[;\\s]*");
     private static final Pattern NO_ROW = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* 0");
 
     /** The name of the session in explanations. */
@@ -33,6 +33,9 @@ final class SqlNotes {
     private int batch;
     private int committingBatch = -1;
     private SqlStatement waiting;
+    private SqlStatement last;
+    /** The notes that are untrue if the batch still fails, in its commit or in a later part of the same query. */
+    private final List<Runnable> unconfirmed = new ArrayList<>();
     private boolean inTransaction;
     private String reply;
     /** The subject of the last write. The note on its commit has it too, so that later reads lead to that note. */
@@ -65,11 +68,13 @@ final class SqlNotes {
                     .ifPresent(described -> described.parsed().columnTypes = message.columnTypes());
             case 'n' -> requests.undescribed.poll();
             case 'D' -> running.ifPresent(statement -> addRow(statement, message));
-            case 'C', 'I', 's' -> running.ifPresent(statement -> completed(requests.open.remove(), message.string()));
-            case 'E' -> failed(running.or(() -> first(requests.unparsed)), message.error());
+            case 'C', 'I', 's' -> running.ifPresent(statement -> completed(statement, message.string()));
+            case 'E' -> failed(running.or(() -> first(requests.unparsed))
+                    .or(() -> Optional.ofNullable(last).filter(statement -> statement.batch() == batch)), message.error());
             case 'Z' -> {
                 inTransaction = message.body().get() == 'T';
                 requests.finish(batch++);
+                confirm();
             }
             default -> {}
         }
@@ -88,13 +93,29 @@ final class SqlNotes {
     private void completed(SqlStatement statement, String tag) {
         String summary = statement.parsed().summary;
         reply = "result of " + summary;
-        if (notes.areWanted() && !ROUTINE.matcher(summary).matches()) {
+        last = statement;
+        // A query of the simple protocol may consist of several statements, so it stays open until its batch ends.
+        boolean simple = statement.bind() == null;
+        if (simple) {
+            unconfirmed.clear();
+        } else {
+            requests.open.remove();
+        }
+        if (notes.areWanted() && !ROUTINE.matcher(statement.parsed().sql).matches()) {
             boolean commits = committingBatch == batch;
-            note(tag.startsWith("SELECT") && !commits && !table(statement).isEmpty() ? Note.Kind.READ
-                    : Note.Kind.ACTION,
-                    (commits ? "commits " : "runs ") + forClient(statement) + outcome(summary, tag), statement);
+            boolean reads = tag.startsWith("SELECT") && !commits && !table(statement).isEmpty();
+            String text = (commits ? "commits " : "runs ") + forClient(statement) + outcome(summary, tag);
+            unconfirmed.add(() -> note(reads ? Note.Kind.READ : Note.Kind.ACTION, text, statement));
+            if (!simple && !commits) {
+                confirm();
+            }
         }
         forgetRows();
+    }
+
+    private void confirm() {
+        unconfirmed.forEach(Runnable::run);
+        unconfirmed.clear();
     }
 
     private String outcome(String summary, String tag) {
@@ -108,6 +129,7 @@ final class SqlNotes {
     }
 
     private void failed(Optional<SqlStatement> failing, WireMessage.ServerError error) {
+        unconfirmed.clear();
         failing.ifPresentOrElse(statement -> {
             reply = "result of " + statement.parsed().summary;
             if (notes.areWanted()) {

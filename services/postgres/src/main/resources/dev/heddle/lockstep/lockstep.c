@@ -9,6 +9,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
+#include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <semaphore.h>
@@ -23,6 +24,7 @@
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/shm.h>
+#include <sys/stat.h>
 #include <sys/time.h>
 #include <sys/un.h>
 #include <sys/wait.h>
@@ -98,7 +100,7 @@ static pid_t fork_connected(int pid) {
     return real;
 }
 
-// Makes all shared memory copy-on-write and all files read-only, so that this process cannot affect any other.
+// Makes all shared memory copy-on-write and lets writes to files fail, so that this process affects no other.
 static void become_snapshot(void) {
     in_snapshot = true;
     for (struct mapping *next = mappings; next < mappings + mapping_count; next++) {
@@ -302,7 +304,7 @@ int setitimer(__itimer_which_t which, const struct itimerval *timer, struct itim
     return 0;
 }
 
-// ---- random bytes, as OpenSSL and libuuid provide them ----
+// ---- random bytes, as OpenSSL, libuuid and /dev/urandom provide them ----
 
 // Takes the high bytes of Knuth's linear congruential generator for MMIX.
 int RAND_bytes(unsigned char *bytes, int count) {
@@ -313,6 +315,13 @@ int RAND_bytes(unsigned char *bytes, int count) {
 int RAND_poll(void) { return 1; }
 
 int RAND_status(void) { return 1; }
+
+static int random_file(void) {
+    unsigned char bytes[1024];
+    int file = memfd_create("urandom", MFD_CLOEXEC);
+    RAND_bytes(bytes, sizeof bytes);
+    return pwrite(file, bytes, sizeof bytes, 0) < 0 ? -1 : file;
+}
 
 void uuid_generate_random(unsigned char *uuid) {
     RAND_bytes(uuid, 16);
@@ -388,11 +397,22 @@ int connect(int socket, const struct sockaddr *address, socklen_t length) {
     return refuses(CONNECTION) ? -1 : REAL(connect)(socket, address, length);
 }
 
+int getaddrinfo(const char *host, const char *service, const struct addrinfo *hints, struct addrinfo **result) {
+    bool numeric = hints && hints->ai_flags & AI_NUMERICHOST;
+    return !numeric && refuses(CONNECTION) ? EAI_FAIL : REAL(getaddrinfo)(host, service, hints, result);
+}
+
+// This call is the first step in creating a tablespace.
+int chmod(const char *path, mode_t mode) {
+    return refuses_to_create(path) ? -1 : REAL(chmod)(path, mode);
+}
+
 FILE *fopen(const char *path, const char *mode) {
     return mode[0] != 'r' && refuses_to_create(path) ? NULL : REAL(fopen)(path, mode);
 }
 
 int open(const char *path, int flags, ...) {
+    if (!in_snapshot && !strcmp(path, "/dev/urandom")) return random_file();
     va_list rest;
     va_start(rest, flags);
     int mode = flags & O_CREAT ? va_arg(rest, int) : 0;

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PostgresUrlTest {
     @ParameterizedTest
     @CsvSource({"jdbc:postgresql://db:5433/shop?ssl=false&user=ann&password=a%26b, db 5433 shop ann a&b",
-        "r2dbc:pool:postgresql://ann:x@db.example.com/shop, db.example.com 5432 shop ann x",
+        "r2dbc:pool:postgresql://ann:x+y@db.example.com/shop, db.example.com 5432 shop ann x+y",
         "postgres://ann@10.1.2.3, 10.1.2.3 5432 ann ann", "jdbc:postgresql:shop, localhost 5432 shop"})
     void readsTheFormsOfAllDrivers(String text, String parts) {
         PostgresUrl url = PostgresUrl.parse(text);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
+import dev.heddle.api.Fault;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.api.postgres.Postgres;
@@ -190,7 +191,67 @@ class PostgresTest {
     @Test
     void sqlCannotReachAnotherServer() {
         fails("which connects to another server", () -> running(Postgres.at(URL),
-                one -> run(one, "CREATE EXTENSION dblink; SELECT dblink_connect('hostaddr=127.0.0.1')")));
+                one -> run(one, "CREATE EXTENSION dblink; SELECT dblink_connect('host=localhost')")));
+    }
+
+    @Test
+    void sqlCannotCreateATablespace() {
+        fails("which writes a file", () -> running(Postgres.at(URL), one -> run(one, "CREATE TABLESPACE t LOCATION '/absent'")));
+    }
+
+    @Test
+    void theRandomDeviceIsVirtual() {
+        passes(() -> running(Postgres.at(URL),
+                one -> assertEquals("[[1024]]", run(one, "SELECT length(lo_get(lo_import('/dev/urandom')))"))));
+    }
+
+    @Test
+    void aPropertyNeedsNoFreeConnection() {
+        fails("few-sessions violated", () -> {
+            var database = Postgres.at(URL).setting("max_connections", "4");
+            return running(database, connection -> {
+                for (int i = 0; i < 3; i++) {
+                    DriverManager.getConnection(URL, "ann", "");
+                }
+            }).always("few-sessions", s -> database.rows("SELECT FROM pg_stat_activity WHERE usename = 'ann'").size() < 4);
+        });
+    }
+
+    @Test
+    void aPropertyWhoseColumnIsRenamedIsNoPass() {
+        fails("column \"n\" does not exist", () -> {
+            var database = Postgres.at(URL).sql("CREATE TABLE t (n int)");
+            return running(database, connection -> {
+                run(connection, "ALTER TABLE t RENAME n TO m");
+                Thread.sleep(60_000);
+            }).always("empty", s -> database.rows("SELECT n FROM t").isEmpty());
+        });
+    }
+
+    @Test
+    void anErrorLateInAQueryHasItsStatement() {
+        fails("rejects \"SELECT 1; SELECT 1/0\"", () -> running(Postgres.at(URL), connection -> {
+            Thread.sleep(2000);
+            run(DriverManager.getConnection(URL + "?preferQueryMode=simple", "ann", ""), "SELECT 1; SELECT 1/0");
+        }));
+    }
+
+    @Test
+    void aMainMethodThatLosesItsConnectionStartsAgain() {
+        Heddle.settings().seed(1).executions(10).check(() -> Scenario.processes(1, () -> {
+            try (Connection connection = DriverManager.getConnection(URL + "?socketTimeout=2", "ann", "")) {
+                while (true) {
+                    run(connection, "SELECT pg_sleep(1)");
+                }
+            }
+        }).uses(Postgres.at(URL)).runsFor(Duration.ofSeconds(20))
+                .tolerates(Fault.PARTITION, Fault.SLOW_SERVICE, Fault.SERVICE, Fault.TOO_MANY_CONNECTIONS));
+    }
+
+    @Test
+    void anEndlessReplyIsNamed() {
+        fails("sent 128 MiB", () -> running(Postgres.at(URL),
+                one -> run(one, "SELECT repeat('x', 100000), generate_series(1, 2000000000)")));
     }
 
     @Test
@@ -200,7 +261,7 @@ class PostgresTest {
 
     @Test
     void aFailedScriptIsNamedWithItsLine() {
-        fails("script 1 of the database shop has failed: line 2: ERROR",
+        fails("script 1 of the database shop failed: line 2: ERROR",
                 () -> running(Postgres.at(URL).sql("SELECT;\nCREATE TABEL t ();"), connection -> {}));
     }
 

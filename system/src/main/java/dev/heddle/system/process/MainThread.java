@@ -7,6 +7,7 @@ import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
@@ -89,7 +90,7 @@ final class MainThread {
         } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable thrown) {
-            if (host.isStopping() || port.isInjected(new Failure(node.index(), node.name(), thrown))) {
+            if (host.isStopping() || InjectedException.causes(thrown) || port.excusesOutage(thrown)) {
                 host.restart();
                 return;
             }
