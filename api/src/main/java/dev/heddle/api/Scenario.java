@@ -216,6 +216,15 @@ public final class Scenario {
     }
 
     /**
+     * Allows further classes in commands, with their permitted subclasses. A schedule may only name the classes that
+     * occur in samples of the scenario's commands, so a very rare command or a handwritten one may need this.
+     */
+    public Scenario commandClasses(Class<?>... classes) {
+        definition.clientCommands().allow(List.of(classes));
+        return this;
+    }
+
+    /**
      * Lets clients send commands that contain a reply address, as messages to typed actors do:
      * {@code (rng, client) -> new Buy(rng.between(1, 3), typedRef(client))}.
      */

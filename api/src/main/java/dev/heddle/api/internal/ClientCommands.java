@@ -24,6 +24,7 @@ public final class ClientCommands {
     private static final String MISFIT = " (of another version)";
 
     private final List<CommandSource> sources = new ArrayList<>();
+    private final List<Class<?>> allowed = new ArrayList<>();
     private BiFunction<Draws, Client, ?> probe;
     /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
     private Commands commands;
@@ -43,6 +44,11 @@ public final class ClientCommands {
         to.stream().collect(Collectors.groupingBy(path, LinkedHashMap::new, Collectors.toList()))
                 .forEach((receiver, group) -> sources.add(
                         new CommandSource(group.stream().map(NodeSpec::name).toList(), receiver, message)));
+    }
+
+    /** Allows classes in commands, beside those that {@link CommandClasses} learns. */
+    public void allow(List<Class<?>> classes) {
+        allowed.addAll(classes);
     }
 
     /** Sets a custom {@link Commands} implementation. */
@@ -72,7 +78,9 @@ public final class ClientCommands {
         nobody = addresses.nobody();
         copies = new CommandText(List.of(), loader, addresses);
         if (!sources.isEmpty()) {
-            commands = new DrawnCommands(sources, probe, loader, addresses);
+            DrawnCommands drawn = new DrawnCommands(sources, probe, loader, addresses);
+            allowed.forEach(drawn::allow);
+            commands = drawn;
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,6 +35,7 @@ final class DrawnCommands implements Commands {
     private final List<CommandSource> commands;
     private final BiFunction<Draws, Client, ?> probe;
     private final CommandText texts;
+    private final CommandClasses classes = new CommandClasses();
     private final Client nobody;
     /**
      * The sources of sampled commands, by the text of the command without its numbers. They only help to place probes
@@ -60,11 +62,17 @@ final class DrawnCommands implements Commands {
         }
         texts = new CommandText(List.copyOf(types), loader, addresses);
         for (Sample sample : samples) {
-            String text = write(sample.message());
+            String text = write(sample.message(), classes::allow);
             for (String shape : List.of(shape(text), kind(text))) {
                 sources.computeIfAbsent(shape, s -> new HashSet<>()).add(sample.source());
             }
         }
+        commands.forEach(command -> classes.sample(draws -> command.message().apply(draws, nobody), texts));
+    }
+
+    /** Allows a class in commands, although no sample may have it. */
+    void allow(Class<?> type) {
+        classes.allow(type);
     }
 
     /** Returns a command's text without its numbers, which differ from draw to draw. */
@@ -101,18 +109,19 @@ final class DrawnCommands implements Commands {
     /** Returns the next command, with the receivers that the scenario has named for it. */
     Workload.Draw draw(Draws draws) {
         CommandSource source = commands.get(commands.size() == 1 ? 0 : draws.between(0, commands.size() - 1));
-        return new Workload.Draw(write(source.receiver(), message(source, draws)), source.nodes()::contains);
+        String text = write(message(source, draws), classes::requireInCommands);
+        return new Workload.Draw(addressed(source.receiver(), text), source.nodes()::contains);
     }
 
     /** Returns the text of a command for the actor with a path. */
-    private String write(String receiver, Object message) {
-        return receiver.isEmpty() ? write(message) : "/" + receiver + " " + write(message);
+    private static String addressed(String receiver, String command) {
+        return receiver.isEmpty() ? command : "/" + receiver + " " + command;
     }
 
-    private String write(Object message) {
+    private String write(Object message, Consumer<Class<?>> check) {
         String text;
         try {
-            text = texts.write(message);
+            text = texts.checking(check).write(message);
         } catch (IllegalArgumentException e) {
             throw HookError.wrong("a command", "cannot be written to schedules: " + e.getMessage());
         }
@@ -164,10 +173,11 @@ final class DrawnCommands implements Commands {
      * @param preferred the path of the actor to use, unless such commands go only to other actors
      */
     String route(Object message, String preferred) {
-        Set<CommandSource> known = sourcesOf(write(message));
+        String text = write(message, classes::allowInQueries);
+        Set<CommandSource> known = sourcesOf(text);
         List<String> paths = commands.stream().filter(source -> known.isEmpty() || known.contains(source))
                 .map(CommandSource::receiver).toList();
-        return write(paths.contains(preferred) ? preferred : paths.get(0), message);
+        return addressed(paths.contains(preferred) ? preferred : paths.get(0), text);
     }
 
     /** Returns the sources that make commands like this one. */
@@ -182,7 +192,7 @@ final class DrawnCommands implements Commands {
 
     @Override
     public Object message(String text, Client client) {
-        return texts.read(withoutReceiver(text), client::address);
+        return texts.checking(classes::requireKnown).read(withoutReceiver(text), client::address);
     }
 
     private String withoutReceiver(String text) {

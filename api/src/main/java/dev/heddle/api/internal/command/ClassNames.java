@@ -20,6 +20,7 @@ final class ClassNames {
     private final List<String> commands;
     /** The packages and enclosing classes that are searched for simple names. */
     private final Set<String> prefixes = new LinkedHashSet<>();
+    private final List<Class<?>> values;
     private final ClassLoader loader;
     private final Map<String, Optional<Class<?>>> found = new ConcurrentHashMap<>();
     private final Map<Class<?>, String> names = new ConcurrentHashMap<>();
@@ -29,6 +30,7 @@ final class ClassNames {
         commands.forEach(this::add);
         this.commands = known.keySet().stream()
                 .filter(name -> !Modifier.isAbstract(known.get(name).getModifiers())).toList();
+        this.values = values;
         this.loader = loader;
         values.forEach(type -> known.putIfAbsent(simpleName(type), type));
     }
@@ -49,6 +51,11 @@ final class ClassNames {
         if (type.isSealed()) {
             List.of(type.getPermittedSubclasses()).forEach(this::add);
         }
+    }
+
+    /** Returns true for the numbers, times and collections that any command may contain. */
+    boolean isValue(Class<?> type) {
+        return values.contains(type) || Values.NAMED.contains(type);
     }
 
     /** Returns the end of a message about an unknown class. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Creates the objects that a text describes. */
@@ -14,8 +15,11 @@ final class CommandReader {
     private final ClassNames names;
     private final Addresses addresses;
     private final Function<Class<?>, Object> client;
+    private final Consumer<Class<?>> check;
 
-    CommandReader(ClassNames names, Addresses addresses, Function<Class<?>, Object> client) {
+    /** @param check see {@link CommandText#checking} */
+    CommandReader(ClassNames names, Addresses addresses, Function<Class<?>, Object> client, Consumer<Class<?>> check) {
+        this.check = check;
         this.names = names;
         this.addresses = addresses;
         this.client = client;
@@ -26,7 +30,7 @@ final class CommandReader {
         Class<?> type = Types.boxed(declared);
         boolean isNull = !text.quoted() && text.parts() == null && text.word().equals("null");
         Object value = isNull ? null
-                : text.parts() != null ? compound(text, text.word().isEmpty() ? type : named(text), declared)
+                : text.parts() != null ? compound(text, text.word().isEmpty() ? type : named(text, type), declared)
                         : Values.hasFactory(type) ? parse(text, type)
                                 : text.quoted() ? text.word()
                                         : type == String.class ? null : word(text, type);
@@ -57,11 +61,11 @@ final class CommandReader {
         } else if (owner == Optional.class) {
             return Optional.empty();
         } else if (owner != null) {
-            return constant(text, owner, word.substring(dot + 1));
+            return constant(text, checked(text, owner, type), word.substring(dot + 1));
         } else if (word.equals("client")) {
             return client(type);
         }
-        Class<?> named = named(text);
+        Class<?> named = named(text, type);
         Object singleton = ClassNames.singleton(named);
         return singleton == null ? object(text, named, List.of()) : singleton;
     }
@@ -82,13 +86,24 @@ final class CommandReader {
         return constant;
     }
 
-    private Class<?> named(Expression text) {
+    private Class<?> named(Expression text, Class<?> declared) {
         Class<?> type = names.find(text.word());
         if (type == null) {
             throw text.error("unknown class '" + text.word() + "'" + names.hint()
                     + (text.parts() == null ? "; a string needs double quotes" : ""));
         }
-        return type;
+        return checked(text, type, declared);
+    }
+
+    /** Returns a class that the text has chosen. No code of the class has run yet, not even its initializer. */
+    private Class<?> checked(Expression text, Class<?> type, Class<?> declared) {
+        if (names.isValue(type) || addresses.typeFor(type) == type || Types.names(declared, type)) {
+            return type;
+        }
+        return text.locate(() -> {
+            check.accept(type);
+            return type;
+        });
     }
 
     private Object compound(Expression text, Class<?> type, Type declared) {

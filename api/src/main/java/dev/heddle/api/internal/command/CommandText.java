@@ -2,6 +2,7 @@ package dev.heddle.api.internal.command;
 
 import dev.heddle.harness.schedule.Escapes;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -19,14 +20,31 @@ import java.util.function.Function;
 public final class CommandText {
     private final ClassNames names;
     private final Addresses addresses;
+    private final Consumer<Class<?>> check;
 
     /**
      * @param known classes that can be written by their simple names, such as those of the scenario's commands. This
      *     extends to their packages, nested classes and permitted subclasses.
      */
     public CommandText(List<Class<?>> known, ClassLoader loader, Addresses addresses) {
-        names = new ClassNames(known, Values.classes(loader), loader);
+        this(new ClassNames(known, Values.classes(loader), loader), addresses, type -> {});
+    }
+
+    private CommandText(ClassNames names, Addresses addresses, Consumer<Class<?>> check) {
+        this.names = names;
         this.addresses = addresses;
+        this.check = check;
+    }
+
+    /**
+     * Returns a copy that checks the classes of the commands that it reads and writes. Without a check, a text can
+     * create an object of any class, so it must not come from a schedule.
+     *
+     * @param classCheck gets each class that is neither a plain value nor fixed by the declaration of a field, and
+     *     refuses it with an {@link IllegalArgumentException}
+     */
+    public CommandText checking(Consumer<Class<?>> classCheck) {
+        return new CommandText(names, addresses, classCheck);
     }
 
     /**
@@ -79,7 +97,7 @@ public final class CommandText {
 
     /** Parses a text that is known not to be an unquoted string. */
     Object readObject(String text, Function<Class<?>, Object> client) {
-        return new CommandReader(names, addresses, client).read(Expression.parse(text), Object.class);
+        return new CommandReader(names, addresses, client, check).read(Expression.parse(text), Object.class);
     }
 
     /** Returns true if the text is an unquoted string, that is, cannot be mistaken for another command. */

@@ -6,6 +6,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
+import java.util.stream.Stream;
 
 /** Reads the declared types of fields. */
 final class Types {
@@ -32,5 +33,11 @@ final class Types {
             return array.getGenericComponentType();
         }
         return type instanceof Class<?> plain && plain.isArray() ? plain.getComponentType() : Object.class;
+    }
+
+    /** Returns true if a class is the declared class, or one of the subclasses that it permits by name. */
+    static boolean names(Class<?> declared, Class<?> type) {
+        return declared == type || declared.isSealed()
+                && Stream.of(declared.getPermittedSubclasses()).anyMatch(permitted -> names(permitted, type));
     }
 }

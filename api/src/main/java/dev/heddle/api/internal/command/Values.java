@@ -49,7 +49,7 @@ final class Values {
     private static final List<Class<?>> COLLECTIONS = List.of(ArrayList.class, LinkedHashSet.class, TreeSet.class,
             ArrayDeque.class, LinkedHashMap.class, TreeMap.class);
     /** The types that name collections. The first type that an object is an instance of is used. */
-    private static final List<Class<?>> NAMED = List.of(Map.class, Set.class, List.class, Collection.class);
+    static final List<Class<?>> NAMED = List.of(Map.class, Set.class, List.class, Collection.class);
 
     static {
         FACTORIES.put(Boolean.class, text -> List.of(false, true).get(List.of("false", "true").indexOf(text)));
