@@ -3,6 +3,7 @@ package dev.heddle.api.internal;
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
 import dev.heddle.api.Draws;
+import dev.heddle.api.HttpAnswer;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.internal.command.Addresses;
 import dev.heddle.api.internal.command.CommandText;
@@ -139,7 +140,8 @@ public final class ClientCommands {
      */
     public Reply reply(Object answer, boolean error, Translation translation) {
         if (translation == null) {
-            return new Reply(text(answer), KeptAnswer.of(answer, copies), error);
+            boolean rejection = answer instanceof HttpAnswer http && http.status() / 100 == 4;
+            return new Reply(text(answer), KeptAnswer.of(answer, copies), error, rejection);
         }
         Object copy;
         try {
@@ -160,7 +162,7 @@ public final class ClientCommands {
             throw misfit(ObjectText.of(answer));
         }
         String text = translation.isValue(answer) ? ObjectText.of(answer) + MISFIT : text(answer);
-        return new Reply(text, KeptAnswer.ofOtherVersion(answer), error);
+        return new Reply(text, KeptAnswer.ofOtherVersion(answer), error, false);
     }
 
     private String text(Object answer) {

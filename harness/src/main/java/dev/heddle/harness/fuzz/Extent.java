@@ -51,7 +51,8 @@ public record Extent(
                 .filter(event -> !(event instanceof ClientEvent.Answered)).count();
         Optional<Leaks> leaks = coordinator.leftovers().map(left -> Leaks.of(left, commands));
         if (coordinator.world().clients().stream()
-                .anyMatch(event -> event instanceof ClientEvent.Answered answer && !answer.error())) {
+                .anyMatch(event -> event instanceof ClientEvent.Answered answer && !answer.error()
+                        && !answer.reply().rejection())) {
             remarks.put(new Remark(Remark.Topic.SERVED, ""), 1L);
         }
         if (commands > 0) {

@@ -27,7 +27,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         NOT_UP,
         /** No text. The application has handled a client's command. */
         HANDLED,
-        /** No text. A client got an answer that is not an error. */
+        /** No text. A client got an answer that is neither an error nor a {@linkplain Reply#rejection rejection}. */
         SERVED,
         /** The name of a fault that has acted. */
         FAULT,

@@ -6,10 +6,11 @@ package dev.heddle.harness.invariant;
  * @param text the answer in traces and explanations
  * @param value the answer for the target's own invariants; the engine does not look at it
  * @param error true if the answer only says that the system has failed, like the HTTP status 503
+ * @param rejection true if the answer only says that the request was wrong, like the HTTP status 404
  */
-public record Reply(String text, Object value, boolean error) {
+public record Reply(String text, Object value, boolean error, boolean rejection) {
     /** Creates an answer that is a string, and not an error. */
     public Reply(String text) {
-        this(text, text, false);
+        this(text, text, false, false);
     }
 }

@@ -140,6 +140,15 @@ final class Starts {
         return of(() -> serve("503 Unavailable")).clientsSend(rng -> "GET /");
     }
 
+    Scenario findsNoPage() {
+        return of(() -> serve("404 Not Found")).clientsSend(rng -> "GET /");
+    }
+
+    Scenario findsSomePages() {
+        return Scenario.processes(Scenario.process("full", arguments -> serve("200 OK")),
+                Scenario.process("empty", arguments -> serve("404 Not Found"))).clientsSend(rng -> "GET /");
+    }
+
     Scenario servesDespiteAMissingPeer() {
         return of(() -> {
             LoggerFactory.getLogger("app").error("metrics are on: {}", reachesDatabase());

@@ -36,6 +36,8 @@ class EarnedPassTest {
             lingers                   | 2 | it logged "cannot bind" without a fault
             oneOfTwoFails             | 2 | worker did not come up
             servesOnlyErrors          | 2 | the application served no client
+            findsNoPage               | 2 | the application served no client
+            findsSomePages            | 0 | no violation
             acceptsButNeverAnswers    | 2 | the application handled none of
             exitsAfterItsWork         | 0 | no violation
             oneOfTwoHangs             | 2 | hung did not come up
