@@ -55,6 +55,9 @@ final class Tills {
                         busy = true;
                         getSelf().forward(loop, getContext());
                     })
+                    .matchEquals("throw", command -> {
+                        throw new IllegalStateException("broken");
+                    })
                     .matchEquals("ignored", ignored -> {})
                     .matchEquals("wait", wait -> {
                         busy = true;
@@ -112,6 +115,10 @@ final class Tills {
 
     Scenario unhandled() {
         return sending("unknown");
+    }
+
+    Scenario alwaysThrows() {
+        return sending("throw");
     }
 
     Scenario blocked() {

@@ -89,6 +89,12 @@ class EarnedPassTest {
     }
 
     @Test
+    void aCommandWhoseHandlerThrowsIsNotHandled() {
+        expect("Tills#alwaysThrows", "--executions 5 --skip-invariant no-uncaught-exception", ExitCode.USAGE,
+                "the application handled none of");
+    }
+
+    @Test
     void aShardIsJudgedToo() {
         expect("Starts#givesUpSilently", "--executions 4 --share 1/2", ExitCode.USAGE, "did not come up");
         expect("Starts#givesUpSilently", "--executions 1 --share 2/2", ExitCode.OK, "0 executions");

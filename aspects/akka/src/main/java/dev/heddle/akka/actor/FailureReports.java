@@ -33,6 +33,7 @@ final class FailureReports {
 
     /** Reports an exception that left an actor's code. */
     void threw(ActorIdentity actor, Throwable thrown) {
+        actor.handlesCommand = false;
         if (isIntentional(thrown) || root(thrown) instanceof ProcessEnded) {
             return;
         }
