@@ -480,7 +480,7 @@ public final class Scenario {
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days
      */
     public Scenario eventually(String id, Duration within, Predicate<States> property) {
-        return eventually(id, within, () -> new FinalStateMonitor(id, definition, property, false));
+        return eventually(id, within, () -> new FinalStateMonitor(id, definition, () -> property, false));
     }
 
     /**
@@ -492,7 +492,7 @@ public final class Scenario {
      */
     public <M> Scenario eventually(String id, Duration within, Supplier<M> memory, BiPredicate<M, States> property) {
         return eventually(id, within,
-                () -> new FinalStateMonitor(id, definition, ReadStates.remembering(memory, property), true));
+                () -> new FinalStateMonitor(id, definition, () -> ReadStates.remembering(memory, property), true));
     }
 
     private Scenario eventually(String id, Duration within, Supplier<FairEndMonitor> monitor) {

@@ -39,7 +39,7 @@ public interface States {
      * Returns the answers of a type that clients have received so far, the oldest first. They are the objects that the
      * application gave. An answer that it has changed since, or that has another class path, is copied; the search ends
      * if that is impossible. A property that never finds such an answer has checked nothing, unless it tests the list
-     * with {@code isEmpty}.
+     * with {@code isEmpty} and nothing else.
      */
     <T> List<T> answers(Class<T> type);
 

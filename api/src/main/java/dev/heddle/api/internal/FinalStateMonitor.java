@@ -8,21 +8,27 @@ import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.jvm.LockedStateException;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Checks a {@link Scenario#eventually} property. Reading a node whose actor has stopped violates the property. */
 public final class FinalStateMonitor implements FairEndMonitor {
     private final String id;
     private final Definition scenario;
+    private final Supplier<Predicate<States>> fresh;
     private final Predicate<States> property;
     private final boolean remembers;
     private final Subjects subjects;
     private boolean tested;
 
-    /** @param remembers true to evaluate the property after each step, too, so that it can remember earlier states */
-    public FinalStateMonitor(String id, Definition scenario, Predicate<States> property, boolean remembers) {
+    /**
+     * @param fresh returns the property with a new memory
+     * @param remembers true to evaluate the property after each step, too, so that it can remember earlier states
+     */
+    public FinalStateMonitor(String id, Definition scenario, Supplier<Predicate<States>> fresh, boolean remembers) {
         this.id = id;
         this.scenario = scenario;
-        this.property = property;
+        this.fresh = fresh;
+        property = fresh.get();
         this.remembers = remembers;
         subjects = new Subjects(id);
     }
@@ -55,6 +61,7 @@ public final class FinalStateMonitor implements FairEndMonitor {
         try {
             boolean holds = states.satisfies(property);
             tested |= states.tested;
+            subjects.detectGuard(() -> states(cluster).satisfies(fresh.get()));
             return holds ? null : states.violation(id);
         } catch (ReadStates.NodeDownException down) {
             tested = true;

@@ -46,18 +46,22 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
             if (acted < 0) {
                 return null;
             }
-            ReadStates states =
-                    new ReadStates(cluster, scenario).noting(subjects).onlyBetweenHandlers();
+            ReadStates states = states(cluster);
             steps++;
             try {
                 boolean healthy = states.satisfies(holds);
                 blockedSteps = 0;
                 judged |= states.tested;
+                subjects.detectGuard(() -> states(cluster).satisfies(property.get()));
                 return healthy ? null : states.violation(id);
             } catch (ReadStates.NodeDownException | LockedStateException unread) {
                 blockedSteps = states.metHandler ? blockedSteps + 1 : 0;
                 return null;
             }
+        }
+
+        private ReadStates states(Cluster cluster) {
+            return new ReadStates(cluster, scenario).noting(subjects).onlyBetweenHandlers();
         }
 
         @Override

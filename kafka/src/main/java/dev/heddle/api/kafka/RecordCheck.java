@@ -50,7 +50,7 @@ final class RecordCheck {
             String id, Duration within, Predicate<States> hasRecords, Function<States, Optional<String>> wrong) {
         return DefinedProperty.within(within, scenario -> new OfRecords(GeneralInvariants.eventually(id,
                 () -> new FinalStateMonitor(id, scenario,
-                        states -> ((ReadStates) states).verdict(hasRecords.test(states), wrong.apply(states)),
+                        () -> states -> ((ReadStates) states).verdict(hasRecords.test(states), wrong.apply(states)),
                         false))));
     }
 

@@ -8,6 +8,7 @@ import dev.heddle.api.NodeSpec;
 import dev.heddle.api.Property;
 import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.States;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -103,6 +104,20 @@ final class Tills {
     Scenario wrongClass() {
         return sending("pay").always("polite",
                 s -> s.answers(Refusal.class).stream().allMatch(r -> r.reason() != null));
+    }
+
+    private static boolean firstRefusalIsPolite(States states) {
+        List<Refusal> refusals = states.all(Refusal.class);
+        return refusals.isEmpty() || refusals.get(0).reason() != null;
+    }
+
+    Scenario guardedWrongClass() {
+        return sending("pay").always("polite", Tills::firstRefusalIsPolite);
+    }
+
+    Scenario guardedInTheEnd() {
+        return sending("pay").eventually("polite", Duration.ofSeconds(1), Object::new,
+                (memory, states) -> firstRefusalIsPolite(states));
     }
 
     Scenario absence() {

@@ -72,6 +72,8 @@ class EarnedPassTest {
             changedLater          |  0 | no violation
             changedWithoutCopy    |  2 | which the application has changed since and cannot be copied
             wrongClass            |  2 | polite never saw an answer of the class Tills.Refusal
+            guardedWrongClass     |  2 | polite never saw an actor of the class Tills.Refusal
+            guardedInTheEnd       |  2 | polite never saw an actor of the class Tills.Refusal
             absence               |  0 | no violation
             absenceWithoutAnswers |  2 | no-refusal never saw an answer
             unhandled             |  2 | the application handled none of
