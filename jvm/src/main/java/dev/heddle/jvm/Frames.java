@@ -48,7 +48,8 @@ final class Frames {
         return own(thread.getStackTrace());
     }
 
-    private static Stream<StackTraceElement> own(StackTraceElement[] stack) {
+    /** Returns the frames of the application and its libraries. */
+    static Stream<StackTraceElement> own(StackTraceElement[] stack) {
         return Stream.of(stack)
                 .takeWhile(frame -> !frame.getClassName().equals(Workers.class.getName())
                         && !(frame.getClassName().equals(SimulatedJvm.class.getName())

@@ -37,6 +37,7 @@ public final class SimulatedProcess {
     Thread.UncaughtExceptionHandler defaultHandler;
     /** The stream that the application has made its standard error, or null. */
     PrintStream errorStream;
+    final FutureCalls.Failures futures = new FutureCalls.Failures();
     private ExitHandler onExit;
     Consumer<UncontrolledBehavior> onRefusal;
     private Consumer<UncontrolledBehavior> onDenial = denial -> {};

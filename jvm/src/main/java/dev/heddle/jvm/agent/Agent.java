@@ -4,6 +4,7 @@ import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.schedule.BareHashes;
 import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.FutureCalls;
 import dev.heddle.jvm.IdentityHashes;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.PoolCalls;
@@ -58,7 +59,7 @@ public final class Agent {
 
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, Stream.concat(FILES.stream(), Stream.of(
-            ClockCalls.class, CollectorCalls.class, GeneratedClasses.class, IdentityHashes.class,
+            ClockCalls.class, CollectorCalls.class, FutureCalls.class, GeneratedClasses.class, IdentityHashes.class,
             IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
             MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
             RandomCalls.class, ReflectiveAccess.class, SettingCalls.class, SocketCalls.class,

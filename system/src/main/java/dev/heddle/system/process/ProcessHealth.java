@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.FutureCalls;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -115,7 +116,17 @@ final class ProcessHealth {
             return Optional.of("it " + peer.get() + (trouble == null ? "" : ", and " + trouble.words)
                     + "; add that peer to the scenario, as a process or a service" + unlessHarmless());
         }
-        return endedByItself() ? problemOfEnded() : problemOfRunning();
+        return (endedByItself() ? problemOfEnded() : problemOfRunning()).or(this::lostException);
+    }
+
+    private Optional<String> lostException() {
+        return FutureCalls.lostIn(host.process()).filter(thrown -> !isObserved())
+                .map(thrown -> "it threw " + StableText.of((Object) thrown) + " in a future that nobody read, and"
+                        + " nothing shows that it works; handle that exception, or add a client or a property");
+    }
+
+    private boolean isObserved() {
+        return listens() || tookCommand || hasProperties();
     }
 
     private Optional<String> problemOfEnded() {
@@ -138,14 +149,15 @@ final class ProcessHealth {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
                     + "; check its seed nodes and the name of its actor system");
         }
-        boolean observed = listens() || tookCommand || hasProperties();
-        return trouble == null || trouble.afterFault || observed ? Optional.empty() : Optional.of("it " + trouble.words
-                + " without a fault, and nothing shows that it works; fix that error, or add a client or a property");
+        return trouble == null || trouble.afterFault || isObserved() ? Optional.empty()
+                : Optional.of("it " + trouble.words + " without a fault, and nothing shows that it works; fix that"
+                        + " error, or add a client or a property");
     }
 
     /** Returns true if the process has ended quietly, and nothing tells a finished job from one that gave up. */
     boolean endedUnobserved() {
-        return endedByItself() && trouble == null && !tookCommand && !hasServed() && !hasProperties();
+        return endedByItself() && trouble == null && !tookCommand && !hasServed() && !hasProperties()
+                && lostException().isEmpty();
     }
 
     private boolean hasProperties() {

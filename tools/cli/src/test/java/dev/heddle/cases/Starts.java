@@ -14,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
@@ -100,6 +102,30 @@ final class Starts {
 
     Scenario warnsOfARetry() {
         return of(() -> System.getLogger("app").log(System.Logger.Level.WARNING, "retrying", new IOException()));
+    }
+
+    private static void fail() {
+        throw new IllegalStateException("no key");
+    }
+
+    Scenario failsInAFuture() {
+        return of(() -> {
+            CompletableFuture.runAsync(Starts::fail).thenRun(() -> {});
+            Thread.sleep(1_000);
+        });
+    }
+
+    Scenario failsInAnExecutor() {
+        return of(() -> Executors.newSingleThreadExecutor().submit(Starts::fail));
+    }
+
+    Scenario handlesAFailedFuture() {
+        return of(() -> CompletableFuture.runAsync(Starts::fail).handle((done, thrown) -> "default").join());
+    }
+
+    Scenario handlesAFailedTask() {
+        return of(() -> Executors.newSingleThreadExecutor()
+                .invokeAny(List.of(Executors.callable(Starts::fail), () -> "default")));
     }
 
     Scenario neverJoins() {

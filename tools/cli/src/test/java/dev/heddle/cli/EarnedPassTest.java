@@ -34,6 +34,10 @@ class EarnedPassTest {
             exitsOnAnotherThread      | 2 | the start of app called System.exit(3)
             printsItsError            | 2 | no space
             lingers                   | 2 | it logged "cannot bind" without a fault
+            failsInAFuture            | 2 | no key in a future that nobody read
+            failsInAnExecutor         | 2 | no key in a future that nobody read
+            handlesAFailedFuture      | 0 | no violation
+            handlesAFailedTask        | 0 | no violation
             oneOfTwoFails             | 2 | worker did not come up
             servesOnlyErrors          | 2 | the application served no client
             findsNoPage               | 2 | the application served no client

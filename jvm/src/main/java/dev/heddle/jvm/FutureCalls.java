@@ -1,0 +1,94 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.net.SocketException;
+import java.nio.channels.ClosedChannelException;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * The exceptions that the JDK's futures catch. They are lost unless the application asks for them. A process that may
+ * have asked for any of them counts as handling all, because one read can stand for many futures, as after
+ * {@code allOf}.
+ */
+public final class FutureCalls {
+    private static final String COMPLETABLE = "java.util.concurrent.CompletableFuture";
+    private static final String TASK = "java.util.concurrent.FutureTask";
+    /** The state of a {@code FutureTask} that has thrown. */
+    private static final int EXCEPTIONAL = 3;
+
+    /** The failed futures of one process. */
+    static final class Failures {
+        private Throwable first;
+        private boolean read;
+    }
+
+    private FutureCalls() {}
+
+    /** Returns the first exception that a future has caught before any fault, unless the process may have seen it. */
+    public static Optional<Throwable> lostIn(SimulatedProcess process) {
+        return Optional.ofNullable(process.futures.read ? null : process.futures.first);
+    }
+
+    @Intercept.BeforeBody(TASK + ".setException")
+    public static void beforeTaskFails(Object task, Throwable thrown) {
+        if (SimulatedThread.current() != null && !((Future<?>) task).isCancelled()) {
+            beforeFutureFails(thrown);
+        }
+    }
+
+    /** Ignores an exception that a future only passes on, and that may have been read already. */
+    @Intercept.BeforeBody(COMPLETABLE + ".encodeThrowable")
+    public static void beforeFuturePassesOn(Throwable thrown, Object source) {}
+
+    @Intercept.BeforeBody(COMPLETABLE + ".encodeThrowable")
+    public static void beforeFutureFails(Throwable thrown) {
+        SimulatedProcess process = SimulatedProcess.current();
+        if (process != null && process.futures.first == null && process.jvm.port.faultFree()
+                && SimulatedJvm.withoutEffect(() -> isOfApplication(thrown, process))) {
+            process.futures.first = thrown;
+        }
+    }
+
+    /** Returns false for a library's own task, and for the usual ways in which a task is stopped. */
+    private static boolean isOfApplication(Throwable thrown, SimulatedProcess process) {
+        return !CauseChain.anyMatch(thrown, FutureCalls::stopsTask) && SimulatedJvm.outside(() -> Frames
+                .own(thrown.getStackTrace()).map(StackTraceElement::getClassName).anyMatch(process::isApplication));
+    }
+
+    private static boolean stopsTask(Throwable thrown) {
+        return thrown instanceof InterruptedException || thrown instanceof CancellationException
+                || thrown instanceof RejectedExecutionException || thrown instanceof ClosedChannelException
+                || thrown instanceof ProcessEnded || thrown.getClass() == SocketException.class;
+    }
+
+    @Intercept.BeforeBody(TASK + ".report")
+    public static void beforeTaskReports(Object task, int state) {
+        if (state == EXCEPTIONAL) {
+            beforeFailureIsRead();
+        }
+    }
+
+    /** @param result the JDK wraps an exception or null, but no other result */
+    @Intercept.BeforeBody({COMPLETABLE + ".reportGet", COMPLETABLE + ".reportJoin"})
+    public static void beforeFutureReports(Object result) {
+        if (result != null && result.getClass().getName().equals(COMPLETABLE + "$AltResult")) {
+            beforeFailureIsRead();
+        }
+    }
+
+    @Intercept.BeforeBody({COMPLETABLE + ".uniHandle", COMPLETABLE + ".uniWhenComplete",
+        COMPLETABLE + ".uniExceptionally", COMPLETABLE + ".uniComposeExceptionallyStage",
+        COMPLETABLE + "$UniComposeExceptionally.tryFire", COMPLETABLE + ".isCompletedExceptionally",
+        COMPLETABLE + ".state?", COMPLETABLE + ".exceptionNow?", TASK + ".state?"})
+    public static void beforeFailureIsRead() {
+        SimulatedProcess process = SimulatedProcess.current();
+        if (process != null && process.futures.first != null) {
+            process.futures.read = true;
+        }
+    }
+}
