@@ -42,7 +42,8 @@ final class StartRemarks {
     void reportTo(Port port) {
         lives.forEach((name, ofNode) -> remark(name, ofNode).ifPresent(port::remark));
         unobserved.forEach(node -> port.remark(new Remark(Remark.Topic.SOUGHT, "the work of " + node
-                + ", which ended without an error as a batch job does (add a property for its result)")));
+                + ", which ended without an error but may have given up early: no client and no property has checked"
+                + " its result (add a property for it)")));
     }
 
     /** Returns empty if no process has come up, and none has a problem. */

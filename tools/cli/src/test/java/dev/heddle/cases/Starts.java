@@ -152,6 +152,13 @@ final class Starts {
         });
     }
 
+    Scenario printsItsUsage() {
+        return of(() -> {
+            System.out.println("usage: app FILE");
+            Runtime.getRuntime().exit(0);
+        });
+    }
+
     Scenario exitsAfterServing() {
         return of(() -> {
             CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS).execute(() -> Runtime.getRuntime().exit(1));

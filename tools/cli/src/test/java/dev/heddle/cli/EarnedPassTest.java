@@ -50,6 +50,7 @@ class EarnedPassTest {
             servesDespiteAMissingPeer | 0 | no violation
             isReadyDespiteAnError     | 0 | no violation
             batchJob                  | 0 | not covered: the work of app, which ended without an error
+            printsItsUsage            | 0 | may have given up early: no client and no property has checked its result
             startsTheSecondTime       | 0 | no violation
             """)
     void theApplicationMustComeUp(String scenario, int exit, String words) {
