@@ -174,8 +174,9 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         Path report = null;
         for (SavedFind find : finds) {
             if (find.replayable() && !context.control().stopRequested()) {
-                Path page = pages.write(
-                        page(find, primary), find.find().schedule(), find.schedule(), find.minimized(), find.story());
+                Path page = context.unlessStopped(() -> pages.write(
+                        page(find, primary), find.find().schedule(), find.schedule(), find.minimized(), find.story()))
+                        .orElse(null);
                 report = find == primary ? page : report;
             }
         }

@@ -116,9 +116,11 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
 
     private void saveTrace(Schedule schedule, Story story, String name) {
         try {
-            ExecutionRecord steps = Replay.recording(schedule)
-                    .run(target.ofSize(schedule.header().nodes()), target.invariants()).record();
-            files.save(name, TraceFormatter.text(schedule.header(), story.lines(), steps));
+            context.unlessStopped(() -> {
+                ExecutionRecord steps = Replay.recording(schedule)
+                        .run(target.ofSize(schedule.header().nodes()), target.invariants()).record();
+                return TraceFormatter.text(schedule.header(), story.lines(), steps);
+            }).ifPresent(trace -> files.save(name, trace));
         } catch (HookError | RuntimeException e) {
             context.listener().note(name + " could not be generated: " + e);
         }

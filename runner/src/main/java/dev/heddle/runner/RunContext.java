@@ -1,12 +1,17 @@
 package dev.heddle.runner;
 
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.explanation.Story;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 
 /** The caller's callbacks for reporting progress, stopping a run and verifying schedules. */
 public record RunContext(RunListener listener, RunControl control, Verifier verifier) {
@@ -29,21 +34,33 @@ public record RunContext(RunListener listener, RunControl control, Verifier veri
 
     /** Explains a violation, and tells the listener at once. */
     Story explain(Schedule schedule, Violation violation, ResolvedTarget target) {
-        Story story = control.stopRequested()
-                ? Story.untold(violation, "the run was interrupted")
-                : target.story(schedule, violation);
+        Story story = unlessStopped(() -> target.story(schedule, violation))
+                .orElseGet(() -> Story.untold(violation, "the run was interrupted"));
         listener.explained(story);
         return story;
     }
 
+    /**
+     * Runs work that a find can do without, and abandons it if the run is stopped. A replay cannot be interrupted, and
+     * may take longer than the process has left to report the find.
+     */
+    <T> Optional<T> unlessStopped(Callable<T> work) {
+        try {
+            return control.stopRequested() ? Optional.empty()
+                    : Optional.ofNullable(HangGuard.call(work, List.of(), control::stopRequested));
+        } catch (CancellationException stopped) {
+            return Optional.empty();
+        }
+    }
+
     private void saveHashes(Path file, Schedule schedule, RunFiles files, ResolvedTarget target) {
         try {
-            ExecutionRecord execution = Replay.recording(schedule)
-                    .run(target.ofSize(schedule.header().nodes()), target.invariants())
-                    .record();
-            if (execution != null) {
-                files.save(SecondHashes.beside(file).getFileName().toString(), SecondHashes.of(schedule, execution));
-            }
+            unlessStopped(() -> {
+                ExecutionRecord execution = Replay.recording(schedule)
+                        .run(target.ofSize(schedule.header().nodes()), target.invariants())
+                        .record();
+                return execution == null ? null : SecondHashes.of(schedule, execution);
+            }).ifPresent(hashes -> files.save(SecondHashes.beside(file).getFileName().toString(), hashes));
         } catch (Exception | HookError e) {
             listener.note("the hashes of " + file + " could not be generated: " + e);
         }

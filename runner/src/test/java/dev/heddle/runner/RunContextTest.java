@@ -10,8 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunContextTest {
@@ -22,9 +26,8 @@ class RunContextTest {
 
     private int replays;
 
-    /** Verifies a schedule by a replay that diverges. */
-    private RunContext.Verified verified(BooleanSupplier stopped) {
-        RunControl control = new RunControl() {
+    private static RunControl control(BooleanSupplier stopped) {
+        return new RunControl() {
             @Override
             public boolean stopRequested() {
                 return stopped.getAsBoolean();
@@ -33,6 +36,10 @@ class RunContextTest {
             @Override
             public void onStop(Runnable stopSoon) {}
         };
+    }
+
+    /** Verifies a schedule by a replay that diverges. */
+    private RunContext.Verified verified(BooleanSupplier stopped) {
         Verifier diverging = new Verifier() {
             @Override
             public Verification verify(Path file, Schedule schedule) {
@@ -47,7 +54,7 @@ class RunContextTest {
         };
         RunFiles files = RunFiles.in(folder, SCHEDULE.header(), note -> {});
         Path found = files.saveSchedule("found.schedule", "");
-        return new RunContext(new RunListener() {}, control, diverging)
+        return new RunContext(new RunListener() {}, control(stopped), diverging)
                 .verify(found, SCHEDULE, "unrepeatable.schedule", files, null);
     }
 
@@ -78,5 +85,18 @@ class RunContextTest {
         Path hashes = Files.writeString(folder.resolve("found.hashes"), "hashes");
         assertEquals("hashes", Files.readString(SecondHashes.beside(verified(() -> false).file())));
         assertFalse(Files.exists(hashes));
+    }
+
+    @Test
+    @Timeout(60)
+    void workThatDoesNotEndIsAbandonedAfterAnInterruption() {
+        AtomicBoolean stopped = new AtomicBoolean();
+        CompletableFuture<String> hashes = new CompletableFuture<>();
+        RunContext context = new RunContext(new RunListener() {}, control(stopped::get), null);
+        assertEquals(Optional.empty(), context.unlessStopped(() -> {
+            stopped.set(true);
+            return hashes.get();
+        }));
+        hashes.complete("too late");
     }
 }
