@@ -79,6 +79,21 @@ public final class RunFiles {
         }
     }
 
+    /**
+     * Deletes a file from the folders of earlier runs with this target, these bugs and this seed.
+     *
+     * @throws UsageException if that fails
+     */
+    public void deleteFromEarlierRuns(String name) {
+        try {
+            RunDirectory.existing(out, header.target(), header.bugs(), header.seed())
+                    .forEach(earlier -> deleteEarlier(earlier, name::equals));
+        } catch (IOException e) {
+            throw new UsageException(
+                    "cannot list " + out + ": " + FileErrors.words(e) + "; name another folder with --out DIR", e);
+        }
+    }
+
     /** Returns the files of a run in exactly this folder; files of earlier runs are replaced. */
     public static RunFiles in(Path folder, Header header, Consumer<String> notes) {
         return new RunFiles(notes, header, folder, folder);

@@ -3,8 +3,11 @@ package dev.heddle.harness.fuzz;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Creates the folders of runs. */
 public final class RunDirectory {
@@ -15,8 +18,7 @@ public final class RunDirectory {
      * appended.
      */
     public static Path create(Path out, String target, List<String> bugs, long seed) throws IOException {
-        String name = fileName(target) + "-"
-                + (bugs.isEmpty() ? "none" : fileName(String.join("+", bugs))) + "-" + seed;
+        String name = name(target, bugs, seed);
         Files.createDirectories(out);
         for (int i = 1;; i++) {
             Path candidate = out.resolve(i == 1 ? name : name + "-" + i);
@@ -26,6 +28,19 @@ public final class RunDirectory {
                 // The next number is tried.
             }
         }
+    }
+
+    /** Returns the folders that {@link #create} has created for these arguments. */
+    public static List<Path> existing(Path out, String target, List<String> bugs, long seed) throws IOException {
+        String names = Pattern.quote(name(target, bugs, seed)) + "(-\\d+)?";
+        try (Stream<Path> folders = Files.isDirectory(out) ? Files.list(out) : Stream.of()) {
+            return folders.filter(folder -> folder.getFileName().toString().matches(names))
+                    .filter(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)).sorted().toList();
+        }
+    }
+
+    private static String name(String target, List<String> bugs, long seed) {
+        return fileName(target) + "-" + (bugs.isEmpty() ? "none" : fileName(String.join("+", bugs))) + "-" + seed;
     }
 
     /** Returns a valid file name for every file system. Dots of a class name are kept. */

@@ -40,6 +40,8 @@ import picocli.CommandLine.Parameters;
 /** {@code heddle fuzz}: searches for violations in random executions. */
 @Command(name = "fuzz", description = "Search for violations in random executions; save, replay and minimize them.")
 final class FuzzCommand extends Subcommand {
+    private static final String SUMMARY = "summary.json";
+
     @Parameters(paramLabel = "TARGET", description = "A bundled target, or with --classpath a scenario's class name.")
     private String target;
 
@@ -114,13 +116,14 @@ final class FuzzCommand extends Subcommand {
     private int run(Distribution processes) {
         Header header = search.checks().in(configuration.header(target, search.seed(environment().seed())));
         output().seed(header.seed(), search.seedGiven());
+        TerminalListener listener = new TerminalListener(output(), status(), this::tell);
+        RunFiles files = RunFiles.below(out, header, listener::note);
+        files.deleteFromEarlierRuns(SUMMARY);
         try (ResolvedTarget resolved = environment().open(header, configuration)) {
             CampaignOptions options = options(resolved);
             MinimizerOptions limits = new MinimizerOptions(options.jobs(),
                     explore ? MinimizerOptions.LONG_REPLAYS : MinimizerOptions.QUICK_REPLAYS,
                     DurationOption.nanos("--minimize-time", minimizeTime));
-            TerminalListener listener = new TerminalListener(output(), status(), this::tell);
-            RunFiles files = RunFiles.below(out, header, listener::note);
             output().heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
             configuration.notCovered().forEach(gap -> output().remark("not covered: " + gap));
@@ -205,7 +208,7 @@ final class FuzzCommand extends Subcommand {
     private int report(FuzzReport report, Json json, RunFiles files, Path campaign) {
         FuzzResult result = report.result();
         json.put("campaign", campaign);
-        files.save("summary.json", json + "\n");
+        files.save(SUMMARY, json + "\n");
         if (distribution.isPart() && !report.interrupted()) {
             output().remark(distribution.savePart(result, classPath(), files));
         }

@@ -149,6 +149,19 @@ class FuzzCommandTest {
     }
 
     @Test
+    void anEarlierSummaryOfTheSameSearchIsDeletedEvenIfTheTargetCannotBeOpened() {
+        for (String seed : List.of("3", "3", "31")) {
+            CliRun.fuzzToy(out, "--executions", "5", "--seed", seed);
+        }
+        assertEquals(ExitCode.USAGE, CliRun.fuzzToy(out, "--seed", "3", "--invariant", "unknown").exit());
+        for (String earlier : List.of("toy-none-3", "toy-none-3-2")) {
+            assertTrue(Files.notExists(out.resolve(earlier + "/summary.json")));
+            assertTrue(Files.exists(out.resolve(earlier + "/campaign.html")));
+        }
+        assertTrue(Files.exists(out.resolve("toy-none-31/summary.json")));
+    }
+
+    @Test
     void campaignWithoutFindsLeavesItsPage() {
         Path none = out.resolve("not/there/yet");
         assertEquals(ExitCode.OK, CliRun.toy("fuzz", "toy", "--executions", "5", "--out", none.toString()).exit());
