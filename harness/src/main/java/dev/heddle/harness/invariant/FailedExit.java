@@ -1,6 +1,6 @@
 package dev.heddle.harness.invariant;
 
-/** The cause of a {@link Failure} of a process that exits with an error, although no fault has happened. */
+/** The failure of a test that exits, or of a process that exits with an error although no fault has happened. */
 public final class FailedExit extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -33,7 +33,8 @@ public final class TestProgress {
     private String running;
     private volatile int count;
     private UncontrolledBehavior uncontrolled;
-    private Throwable hang;
+    /** The place at which the running test hangs or has tried to end the JVM, or null. */
+    private Throwable fatal;
     private Throwable race;
     private final Set<Remark> remarks = new HashSet<>();
     private String deadlock;
@@ -77,7 +78,7 @@ public final class TestProgress {
             deadlocks.put(test, deadlock);
         }
         // A test may skip itself because a refused call has failed.
-        if (denial != null && (status != TestResult.Status.PASSED || hang != null)
+        if (denial != null && (status != TestResult.Status.PASSED || fatal != null)
                 && (deniedNow || thrown != null && UncontrolledBehavior.isRefusal(thrown))) {
             refused(denial);
         }
@@ -89,20 +90,20 @@ public final class TestProgress {
         lastEndStep = step.getAsLong();
         running = null;
         uncontrolled = null;
-        hang = null;
+        fatal = null;
         race = null;
         deadlock = null;
         deniedNow = false;
         count++;
     }
 
-    /** Returns the framework's result, unless the simulation has seen a refusal, a hang or a race in the test. */
+    /** Returns the framework's result, unless the simulation has seen a refusal, a hang, an exit or a race. */
     private TestResult revised(TestResult.Status status, Throwable thrown) {
         if (uncontrolled != null) {
             return new TestResult(uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.REJECTED,
                     uncontrolled.culprit(), uncontrolled);
-        } else if (hang != null) {
-            return new TestResult(TestResult.Status.FAILED, hang, null);
+        } else if (fatal != null) {
+            return new TestResult(TestResult.Status.FAILED, fatal, null);
         } else if (race != null && status == TestResult.Status.PASSED) {
             return new TestResult(TestResult.Status.FAILED, race, null);
         }
@@ -129,7 +130,12 @@ public final class TestProgress {
 
     /** Fails the test that finishes next, because it would never have ended by itself. */
     public synchronized void hangs(Throwable where) {
-        hang = where;
+        fatal = where;
+    }
+
+    /** Fails the test that finishes next, because it would have ended the JVM of its build. */
+    public synchronized void exits(Throwable where) {
+        fatal = fatal == null ? where : fatal;
     }
 
     /** Fails the test that finishes next, unless it has a failure of its own. */
@@ -163,7 +169,7 @@ public final class TestProgress {
      */
     public synchronized void ended(boolean returned) {
         complete = returned;
-        if (uncontrolled != null || hang != null || race != null) {
+        if (uncontrolled != null || fatal != null || race != null) {
             finished(running == null ? FIXTURE : running, TestResult.Status.FAILED, race);
         }
         over = true;

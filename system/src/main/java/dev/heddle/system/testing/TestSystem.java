@@ -12,6 +12,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
+import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.Quantity;
@@ -85,6 +86,7 @@ final class TestSystem implements TargetSystem {
         plugin.accept(process, program);
         process.onRefusal(progress::refused);
         process.onDenial(progress::denied);
+        process.onExit(this::exits);
         process.onCatch(world.log().notes().areWanted() ? this::noteFailure : null);
         thrown.clear();
         jvm.becomesConcurrent();
@@ -110,6 +112,14 @@ final class TestSystem implements TargetSystem {
         if (progress != null && !waitOfTest) {
             progress.createdWork();
         }
+    }
+
+    /** Fails the running test instead of ending the process, so that the other tests still run. */
+    private void exits(int status, boolean orderly) {
+        FailedExit exit = new FailedExit(status, orderly);
+        progress.exits(exit);
+        noteFailure(exit);
+        throw exit;
     }
 
     private void raced(DataRace race) {

@@ -125,6 +125,13 @@ class TestCommandTest {
     }
 
     @Test
+    void aTestThatEndsTheJvmCannotBeAccepted() {
+        CliRun run = test("SometimesExits", "--executions", "30", "--accept-unsupported");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().contains("called System.exit(0)"), run.toString());
+    }
+
+    @Test
     void anUnsupportedTestFailsTheRunUnlessItIsAccepted() throws IOException {
         CliRun refused = test("PartlyUnsupported", "--executions", "1");
         assertEquals(ExitCode.REJECTED, refused.exit(), refused.toString());
