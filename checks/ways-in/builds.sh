@@ -60,6 +60,11 @@ check_maven_reports() {
     expect 1 "mvn -B -ntp $goal:replay -Dheddle.schedules=a.schedule $broken" 'Too small maximum heap'
     expect 1 "mvn -B -ntp $goal:fuzz -Dheddle.scenarios=Shop $broken" 'Too small maximum heap'
     expect 1 "find $reports target/heddle -type f | grep ."
+
+    touch target/heddle/test{,-summary}/summary.md
+    echo 'class Broken {' > src/test/java/Broken.java
+    expect 1 "mvn -B -ntp $goal:test" 'COMPILATION ERROR'
+    expect 1 'find target/heddle -type f | grep .'
 }
 
 check_gradle_guide() {
@@ -84,6 +89,11 @@ check_gradle_guide() {
     expect 1 'gradle :vintage:heddleTest -Dheddle.executons=1' 'did you mean -Dheddle.executions'
     expect 1 'gradle :vintage:heddleTest --tests VisitsTest.unknown' 'no test was checked'
     expect 0 "gradle :jupiter:test --tests '*.hasTheSettings'"
+
+    touch vintage/build/heddle/test/summary.md
+    echo 'class Broken {' > vintage/src/test/java/Broken.java
+    expect 1 'gradle :vintage:testClasses :vintage:heddleTest' 'Compilation failed'
+    expect 1 'test -e vintage/build/heddle/test/summary.md'
 }
 
 check_sbt_guide() {

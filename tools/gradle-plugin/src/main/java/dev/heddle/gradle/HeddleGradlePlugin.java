@@ -31,6 +31,7 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
     public void apply(Project project) {
         project.getPluginManager().withPlugin("java", java -> {
             WholeBuild build = WholeBuild.in(project.getRootProject().getTasks());
+            build.startBeforeCompiling(project.getTasks());
             TaskProvider<Test> heddleTest = project.getTasks().register(TASK, Test.class, task -> {
                 build.enclose(task);
                 task.setGroup("verification");

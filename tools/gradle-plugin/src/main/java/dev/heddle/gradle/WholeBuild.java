@@ -24,6 +24,16 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
                 task(ofRoot, "heddleTestEnd", WholeBuild::requireResults));
     }
 
+    /** Keeps an earlier summary from outliving a compile error. Has no effect on a build without the task. */
+    void startBeforeCompiling(TaskContainer tasks) {
+        // By name, because the compilers of other languages have no common type.
+        tasks.configureEach(task -> {
+            if (task.getName().startsWith("compile")) {
+                task.mustRunAfter(start);
+            }
+        });
+    }
+
     void enclose(Test heddleTest) {
         heddleTest.dependsOn(start).finalizedBy(end);
     }

@@ -1,7 +1,6 @@
 package dev.heddle.maven;
 
 import dev.heddle.harness.fuzz.Durations;
-import dev.heddle.harness.fuzz.EarlierResults;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.probe.TestLaunch;
 import java.io.IOException;
@@ -96,7 +95,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
 
     @Override
     final void run() throws IOException, MojoExecutionException, MojoFailureException {
-        deleteEarlierResults();
+        deleteSummaries(goalName(), project());
         // Plugins such as JaCoCo's set their properties in the copy of the project that has compiled the tests.
         project().getExecutionProject().getProperties().forEach(project().getProperties()::put);
         List<ResultJson> results = new ArrayList<>();
@@ -123,23 +122,6 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             results.forEach(result -> failureOf(result).ifPresent(failure -> results().defer(project(), failure)));
         }
         end(false);
-    }
-
-    /** Deletes the summaries of this module and of the whole build. Saved schedules are in subfolders, and stay. */
-    private void deleteEarlierResults() throws IOException {
-        EarlierResults.delete(summaryFolder(), any -> true);
-        Path out = base().resolve(out());
-        try (Stream<Path> folders = Files.isDirectory(out) ? Files.list(out) : Stream.of()) {
-            for (Path folder : folders.toList()) {
-                if (folder.getFileName().toString().matches(goalName() + "(-\\d+)?")) {
-                    EarlierResults.delete(folder, any -> true);
-                }
-            }
-        }
-    }
-
-    private Path summaryFolder() {
-        return Path.of(session().getExecutionRootDirectory(), "target", "heddle", goalName() + "-summary");
     }
 
     /** Returns the index of the execution in whose folder the schedule was saved, or else 0. */
@@ -286,7 +268,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         if (modules().size() > 1 && schedule == null && !all.isEmpty()) {
             boolean shard = share != null && !share.equals("1/1");
             ResultJson sum = heddle(new Options("merge").add(shard ? List.of("--partial") : List.of())
-                    .put("--out", summaryFolder()).add(results().files().stream().map(Path::toString).toList()));
+                    .put("--out", summaryFolder(goalName()))
+                    .add(results().files().stream().map(Path::toString).toList()));
             getLog().info("all modules: " + sum.text("message") + "; as Markdown in " + sum.text("markdown"));
             results().failDeferred(session().getResult(), project());
             all = List.of(sum);

@@ -236,6 +236,23 @@ abstract class HeddleMojo extends AbstractMojo {
         return relative(corpus.toPath());
     }
 
+    /** Deletes a goal's summaries of a module and of the whole build. Saved schedules are in subfolders, and stay. */
+    final void deleteSummaries(String goal, MavenProject module) throws IOException {
+        EarlierResults.delete(summaryFolder(goal), any -> true);
+        Path runs = module.getBasedir().toPath().resolve(out());
+        try (Stream<Path> folders = Files.isDirectory(runs) ? Files.list(runs) : Stream.of()) {
+            for (Path folder : folders.toList()) {
+                if (folder.getFileName().toString().matches(goal + "(-\\d+)?")) {
+                    EarlierResults.delete(folder, any -> true);
+                }
+            }
+        }
+    }
+
+    final Path summaryFolder(String goal) {
+        return Path.of(session.getExecutionRootDirectory(), "target", "heddle", goal + "-summary");
+    }
+
     /** Deletes the reports with these names that an earlier run has written. */
     final void deleteReports(List<String> names) throws IOException {
         EarlierResults.delete(reports(), TestReport.fileNames(names)::contains);

@@ -12,7 +12,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
  */
 @Mojo(name = "test", defaultPhase = LifecyclePhase.TEST, requiresDependencyResolution = ResolutionScope.TEST,
         threadSafe = true)
-@Execute(phase = LifecyclePhase.PROCESS_TEST_CLASSES)
+@Execute(phase = LifecyclePhase.PROCESS_TEST_CLASSES, lifecycle = "heddle")
 final class TestMojo extends ExistingTestsMojo {
     @Override
     Map<String, String> runners() {
