@@ -14,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
@@ -102,6 +104,30 @@ final class Starts {
         return of(() -> System.getLogger("app").log(System.Logger.Level.WARNING, "retrying", new IOException()));
     }
 
+    private static void fail() {
+        throw new IllegalStateException("no key");
+    }
+
+    Scenario failsInAFuture() {
+        return of(() -> {
+            CompletableFuture.runAsync(Starts::fail).thenRun(() -> {});
+            Thread.sleep(1_000);
+        });
+    }
+
+    Scenario failsInAnExecutor() {
+        return of(() -> Executors.newSingleThreadExecutor().submit(Starts::fail));
+    }
+
+    Scenario handlesAFailedFuture() {
+        return of(() -> CompletableFuture.runAsync(Starts::fail).handle((done, thrown) -> "default").join());
+    }
+
+    Scenario handlesAFailedTask() {
+        return of(() -> Executors.newSingleThreadExecutor()
+                .invokeAny(List.of(Executors.callable(Starts::fail), () -> "default")));
+    }
+
     Scenario neverJoins() {
         return of(() -> ActorSystem.create("app", ConfigFactory.parseString("""
                 akka.actor.provider = cluster
@@ -126,6 +152,13 @@ final class Starts {
         });
     }
 
+    Scenario printsItsUsage() {
+        return of(() -> {
+            System.out.println("usage: app FILE");
+            Runtime.getRuntime().exit(0);
+        });
+    }
+
     Scenario exitsAfterServing() {
         return of(() -> {
             CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS).execute(() -> Runtime.getRuntime().exit(1));
@@ -138,6 +171,15 @@ final class Starts {
 
     Scenario servesOnlyErrors() {
         return of(() -> serve("503 Unavailable")).clientsSend(rng -> "GET /");
+    }
+
+    Scenario findsNoPage() {
+        return of(() -> serve("404 Not Found")).clientsSend(rng -> "GET /");
+    }
+
+    Scenario findsSomePages() {
+        return Scenario.processes(Scenario.process("full", arguments -> serve("200 OK")),
+                Scenario.process("empty", arguments -> serve("404 Not Found"))).clientsSend(rng -> "GET /");
     }
 
     Scenario servesDespiteAMissingPeer() {

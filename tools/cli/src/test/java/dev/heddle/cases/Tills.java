@@ -8,6 +8,7 @@ import dev.heddle.api.NodeSpec;
 import dev.heddle.api.Property;
 import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.States;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -54,6 +55,9 @@ final class Tills {
                     .matchEquals("loop", loop -> {
                         busy = true;
                         getSelf().forward(loop, getContext());
+                    })
+                    .matchEquals("throw", command -> {
+                        throw new IllegalStateException("broken");
                     })
                     .matchEquals("ignored", ignored -> {})
                     .matchEquals("wait", wait -> {
@@ -102,6 +106,20 @@ final class Tills {
                 s -> s.answers(Refusal.class).stream().allMatch(r -> r.reason() != null));
     }
 
+    private static boolean firstRefusalIsPolite(States states) {
+        List<Refusal> refusals = states.all(Refusal.class);
+        return refusals.isEmpty() || refusals.get(0).reason() != null;
+    }
+
+    Scenario guardedWrongClass() {
+        return sending("pay").always("polite", Tills::firstRefusalIsPolite);
+    }
+
+    Scenario guardedInTheEnd() {
+        return sending("pay").eventually("polite", Duration.ofSeconds(1), Object::new,
+                (memory, states) -> firstRefusalIsPolite(states));
+    }
+
     Scenario absence() {
         return sending("pay").always("no-refusal", s -> s.answers(Refusal.class).isEmpty());
     }
@@ -112,6 +130,10 @@ final class Tills {
 
     Scenario unhandled() {
         return sending("unknown");
+    }
+
+    Scenario alwaysThrows() {
+        return sending("throw");
     }
 
     Scenario blocked() {
