@@ -30,7 +30,7 @@ final class ApplicationThreads {
     void start(Thread real) {
         SimulatedThread thread = register(real);
         String label = thread.name.isEmpty() ? "thread" : StableText.of(thread.name).replaceAll("\\s", "_");
-        thread.owner(jvm.port.endpoint(process.node(), process.node().name() + "/" + label));
+        thread.owner(process.endpoint(label));
         jvm.becomesConcurrent();
         process.track("threads", new Started(thread));
         jvm.port.ready(new NamedTask.ThreadStart(thread.owner()), thread::resume);
@@ -43,7 +43,7 @@ final class ApplicationThreads {
         real.setContextClassLoader(process.loader);
         IdentityHashes.assign(real, process.statics.seed());
         main = register(real);
-        main.owner(process.node().endpoint());
+        main.owner(process.endpoint());
         main.resume();
     }
 

@@ -116,8 +116,8 @@ public final class Carrier {
     /** Returns the log of the code that the calling thread runs, or null if it runs no code of a node. */
     public static ApplicationLog log() {
         Carrier carrier = current();
-        if (carrier != null && carrier.initializers > 0) {
-            // The initializer belongs to no execution, so its lines are dropped.
+        if (carrier != null && (carrier.initializers > 0 || carrier.process().isKilled())) {
+            // The initializer belongs to no execution, and a killed container only unwinds, so the lines are dropped.
             return new ApplicationLog();
         }
         return carrier == null || carrier.running == null ? null : carrier.jvm.port.log();

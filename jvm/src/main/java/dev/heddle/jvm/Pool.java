@@ -100,7 +100,7 @@ public final class Pool implements Executor {
         SimulatedThread caller = SimulatedThread.current();
         // A task is not named after the thread that submits it, because that thread would seem to run the task.
         boolean own = caller != null && caller.process == process && !caller.isApplicationThread();
-        execute(own ? caller.owner() : process.node().endpoint(), task, false);
+        execute(own ? caller.owner() : process.endpoint(), task, false);
     }
 
     /**

@@ -22,6 +22,13 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
         return new ServiceProcess(process, process.node().endpoint(), portNumber);
     }
 
+    /** Returns the server that a {@linkplain SimulatedProcess#startContainer container} consists of. */
+    public static ServiceProcess inContainer(SimulatedProcess container, int portNumber) {
+        Node node = container.node();
+        return new ServiceProcess(
+                container, container.jvm.port.endpoint(node, node.name() + "/" + container.containerName), portNumber);
+    }
+
     /** Suspends the calling main thread for good, so that its process goes on serving. */
     public static void serveForever() {
         new WaitingThreads().await(() -> false, WaitQueue.FOREVER);

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The processes and threads of one world. Only one of their threads runs at any time. */
@@ -49,7 +50,7 @@ public final class SimulatedJvm {
     private Object attachment;
     private final RaceReports races;
 
-    private final List<SimulatedProcess> processes = new ArrayList<>();
+    final List<SimulatedProcess> processes = new ArrayList<>();
     private final SimulatedProcess[] latest;
     private final SimulatedProcess background;
 
@@ -86,7 +87,7 @@ public final class SimulatedJvm {
     private Note.Site siteOfNote() {
         Endpoint owner = SimulatedThread.currentOwner();
         // Most steps of a cluster are Akka's own, and walking their stacks would take seconds.
-        boolean inApplication = owner != null && (!owner.node().isServer() || owner.node().isService())
+        boolean inApplication = owner != null && (!owner.isOnServer() || owner.node().isService())
                 && (world.cluster().ranApplication() || accesses.notes.hasAny());
         return inApplication ? Frames.site(SimulatedProcess.current()::isApplication) : Note.Site.NONE;
     }
@@ -325,26 +326,30 @@ public final class SimulatedJvm {
 
     /** Ends all threads of a node that is down. Their {@code catch} and {@code finally} blocks do not run. */
     public void abandon(Node node) {
-        for (SimulatedThread next = nextToEnd(node); next != null; next = nextToEnd(node)) {
-            next.abandon();
-        }
-        for (SimulatedProcess process : processes) {
-            if (process.node() == node) {
-                process.end();
-            }
-        }
-        processes.removeIf(process -> process.node() == node);
+        abandon(process -> process.node() == node);
         machine(node).crashed();
     }
 
+    void abandon(Predicate<SimulatedProcess> dead) {
+        for (SimulatedThread next = nextToEnd(dead); next != null; next = nextToEnd(dead)) {
+            next.abandon();
+        }
+        for (SimulatedProcess process : processes) {
+            if (dead.test(process)) {
+                process.end();
+            }
+        }
+        processes.removeIf(dead);
+    }
+
     /**
-     * Returns a suspended thread of a node that can end now, or null. A thread in {@code wait} cannot end while another
-     * thread holds its lock.
+     * Returns a suspended thread that is to end and can end now, or null. A thread in {@code wait} cannot end while
+     * another thread holds its lock.
      */
-    private SimulatedThread nextToEnd(Node node) {
+    private SimulatedThread nextToEnd(Predicate<SimulatedProcess> dead) {
         for (int i = 0; i < suspended.size(); i++) {
             SimulatedThread thread = suspended.get(i);
-            if (thread.process.node() == node && (!thread.inWait || locks.holder(thread.lock) == null)) {
+            if (dead.test(thread.process) && (!thread.inWait || locks.holder(thread.lock) == null)) {
                 return thread;
             }
         }

@@ -46,9 +46,9 @@ public final class SimulatedMachine {
         return files;
     }
 
-    /** Returns the node's disk for the node's own code, and a disk without faults for an observer. */
+    /** Returns the node's disk for the node's own code, and a disk without faults for observers and containers. */
     private NodeDisk disk() {
-        return node == null || !ThreadCalls.runsNode() ? new NodeDisk() : node.disk();
+        return node == null || jvm.machine(node) != this || !ThreadCalls.runsNode() ? new NodeDisk() : node.disk();
     }
 
     /** Called when the node has crashed. */

@@ -4,6 +4,7 @@ import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.world.Census;
 import dev.heddle.jvm.rewriting.RewriterOwner;
@@ -23,13 +24,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The threads of one incarnation of a node, or the {@linkplain SimulatedJvm#background background}. */
+/**
+ * The threads of one incarnation of a node, of a {@linkplain #startContainer container}, or of the
+ * {@linkplain SimulatedJvm#background background}.
+ */
 public final class SimulatedProcess {
     /** The virtual time within which a missing peer has to appear; see {@link #expectPeer}. */
     private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(30);
     final SimulatedJvm jvm;
     final ApplicationThreads threads;
     private final List<Resource> resources = new ArrayList<>();
+    private final List<Runnable> onKill = new ArrayList<>();
     StaticState statics;
     ClassLoader loader;
     /** The environment variables, or null if they are those of Heddle's own process. */
@@ -48,6 +53,10 @@ public final class SimulatedProcess {
     private final Workers workers = new Workers(this, "main");
     private final Map<Object, Object> singletons = new HashMap<>();
     private Object attachment;
+
+    /** The name and the files of a container, or null. */
+    String containerName;
+    private SimulatedMachine containerMachine;
     private boolean ended;
     private long draws;
     private final long startNanos;
@@ -87,6 +96,61 @@ public final class SimulatedProcess {
     /** Returns the node, or null for the background process. */
     public Node node() {
         return node;
+    }
+
+    /**
+     * Starts another process on this node, with files of its own. It is treated as a server: it is neither preempted
+     * nor checked for leaks. It ends with the node, or by {@link #kill}.
+     *
+     * @param name a name that is unique on the node
+     */
+    public SimulatedProcess startContainer(String name) {
+        Carrier.current().dependsOnProcess();
+        long seed = jvm.port.random().nextLong();
+        SimulatedProcess container = new SimulatedProcess(jvm, node, new StaticState().restarted(() -> seed, false));
+        container.containerName = name;
+        container.containerMachine = new SimulatedMachine(jvm, node);
+        container.environment = Map.of("HOSTNAME", name);
+        container.onRefusal = onRefusal;
+        jvm.processes.add(container);
+        jvm.port.remark(new Remark(Remark.Topic.CONTAINER, name));
+        return container;
+    }
+
+    public boolean isContainer() {
+        return containerName != null;
+    }
+
+    /** Returns true for a container that has ended. */
+    boolean isKilled() {
+        return ended && isContainer();
+    }
+
+    /** Ends a container at once. Must be called by the engine, and not by a simulated thread. */
+    public void kill() {
+        ended = true;
+        jvm.abandon(process -> process == this);
+        onKill.forEach(Runnable::run);
+    }
+
+    /** Adds an action to {@link #kill}, for something that otherwise only the crash of the node would end. */
+    public void onKill(Runnable action) {
+        onKill.add(action);
+    }
+
+    /** Returns the endpoint of the work that belongs to no actor and to no thread other than the main thread. */
+    public Endpoint endpoint() {
+        return isContainer() ? endpoint("main") : node.endpoint();
+    }
+
+    /** Returns the endpoint of a thread. */
+    Endpoint endpoint(String thread) {
+        if (!isContainer()) {
+            return jvm.port.endpoint(node, node.name() + "/" + thread);
+        }
+        Endpoint endpoint = jvm.port.endpoint(node, node.name() + "/" + containerName + "/" + thread);
+        endpoint.runsInContainer();
+        return endpoint;
     }
 
     /** Returns false once the node has crashed. */
@@ -135,7 +199,7 @@ public final class SimulatedProcess {
     }
 
     public SimulatedMachine machine() {
-        return jvm.machine(node);
+        return isContainer() ? containerMachine : jvm.machine(node);
     }
 
     public ShutdownHooks shutdownHooks() {
@@ -171,7 +235,7 @@ public final class SimulatedProcess {
      * @param kind the word for such things, such as {@code threads}
      */
     public void track(String kind, Census.Item item) {
-        if (node != null && !node.isServer()) {
+        if (node != null && !node.isServer() && !isContainer()) {
             Throwable created = SimulatedJvm.outside(Throwable::new);
             jvm.world.census().add(
                     node, kind, () -> SimulatedJvm.outside(() -> Frames.origin(created, this::isApplication)), item);
@@ -356,6 +420,9 @@ public final class SimulatedProcess {
         ended = true;
         threads.clear();
         releaseResources();
+        if (isContainer()) {
+            containerMachine.reset();
+        }
     }
 
     void releaseResources() {

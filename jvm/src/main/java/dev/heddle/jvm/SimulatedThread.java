@@ -330,7 +330,10 @@ public final class SimulatedThread {
     /** Hands the current step to this thread, unless it still needs a lock. */
     void resume() {
         SimulatedJvm jvm = process.jvm;
-        if (lock != null && jvm.locks.holder(lock) != null) {
+        if (process.isKilled()) {
+            // Unlike the crash of a node, the end of a container leaves its timers and tasks pending.
+            return;
+        } else if (lock != null && jvm.locks.holder(lock) != null) {
             state = State.BLOCKED;
             jvm.deadlocks.check(this);
             return;
@@ -359,7 +362,7 @@ public final class SimulatedThread {
     }
 
     private void beginRunning() {
-        if (process.node() != null) {
+        if (process.node() != null && !process.isContainer()) {
             process.jvm.observed = process;
             process.jvm.accesses.update();
         }

@@ -110,10 +110,14 @@ public final class MavenArtifacts {
         try (BufferedReader output = maven.inputReader()) {
             String errors = output.lines().map(line -> line.replaceAll("\\e\\[\\d*m|\\[ERROR]", "").strip())
                     .collect(Collectors.joining(" "));
-            if (maven.onExit().join().exitValue() != 0) {
+            // onExit() needs the default executor of CompletableFuture, which may not run once a simulation has begun.
+            if (maven.waitFor() != 0) {
                 throw new IOException(
                         errors.replaceFirst(".*?program:jar:1:? ", "").replaceFirst(" *-> \\[Help.*", ""));
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
         } finally {
             maven.destroy();
         }

@@ -115,7 +115,8 @@ public final class Deviations {
         if (chooser == null) {
             return planned.getOrDefault(pending.id, 0);
         }
-        int micros = chooser.postponement(pending);
+        // The many steps of a container would use up the waits. A client that is late has the same effect.
+        int micros = pending.receiver().isOnServer() ? 0 : chooser.postponement(pending);
         if (micros > 0) {
             chosen.add(new Postpone(pending.id, micros));
         }

@@ -13,6 +13,7 @@ public final class Endpoint {
     private final int id;
     private Channel[] outgoing = NONE;
     private Map<String, int[]> counts;
+    private boolean inContainer;
 
     /** The number of steps in which the actor has run. */
     int steps;
@@ -73,8 +74,13 @@ public final class Endpoint {
         return name;
     }
 
-    /** Returns true if the endpoint belongs to a {@linkplain Node#isServer server}. */
+    /** Records that the endpoint belongs to a server in a container, whose node also runs the application. */
+    public void runsInContainer() {
+        inContainer = true;
+    }
+
+    /** Returns true if the endpoint belongs to a {@linkplain Node#isServer server}, which may be in a container. */
     public boolean isOnServer() {
-        return node() != null && node().isServer();
+        return inContainer || node() != null && node().isServer();
     }
 }

@@ -39,6 +39,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         IMITATED,
         /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
         SERVER,
+        /** The name of a container, or of another server that has run on the machine of a test. */
+        CONTAINER,
         /** The name of a jar whose code has run without preemptions. */
         NOT_PREEMPTED,
         /** A data race that does not fail. */

@@ -20,11 +20,21 @@ import java.util.stream.Stream;
  * @param acceptedRaces the ids of the data races that are only listed
  */
 public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces failOnRaces,
-        Set<String> acceptedRaces) {
+        Set<String> acceptedRaces, LocalDatabase postgres) {
     public static final String RESOURCE = "heddle.properties";
-    public static final ProjectSettings DEFAULT = new ProjectSettings(new TreeMap<>(), FailingRaces.HARMFUL, Set.of());
+    public static final ProjectSettings DEFAULT =
+            new ProjectSettings(new TreeMap<>(), FailingRaces.HARMFUL, Set.of(), new LocalDatabase("", List.of()));
 
-    private static final List<String> KEYS = List.of("include", "exclude", "failOnRaces", "acceptRaces");
+    private static final List<String> KEYS =
+            List.of("include", "exclude", "failOnRaces", "acceptRaces", "postgres", "postgresScripts");
+
+    /**
+     * The server that existing tests expect at a fixed address.
+     *
+     * @param url empty if there is none
+     * @param scripts the names of resources or files
+     */
+    public record LocalDatabase(String url, List<String> scripts) {}
 
     /** The data races that are failures. The others are only listed. */
     public enum FailingRaces {
@@ -43,8 +53,10 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
         names(values, "exclude").forEach(name -> packages.put(name, false));
         String races = values.getProperty("failOnRaces", "harmful").strip();
         require(races.matches("none|harmful|all"), "failOnRaces is '" + races + "'; use none, harmful or all");
+        var postgres = new LocalDatabase(values.getProperty("postgres", "").strip(), words(values, "postgresScripts"));
+        require(postgres.scripts.isEmpty() || !postgres.url.isEmpty(), "postgresScripts needs the key postgres");
         return new ProjectSettings(packages, FailingRaces.valueOf(races.toUpperCase(Locale.ROOT)),
-                Set.copyOf(words(values, "acceptRaces")));
+                Set.copyOf(words(values, "acceptRaces")), postgres);
     }
 
     private static List<String> words(Properties values, String key) {

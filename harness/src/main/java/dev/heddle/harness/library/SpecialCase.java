@@ -11,7 +11,7 @@ public enum SpecialCase {
     /** Runtimes and test frameworks. A place in their code says nothing about the application. */
     NOT_APPLICATION("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.",
             "org.junit.", "org.scalatest.", "munit.", "org.testng.", "org.specs2.", "kotlin.", "kotlinx.",
-            "org.aspectj."),
+            "org.aspectj.", "org.testcontainers."),
     /** Heddle's classes that the engine and the code under test exchange. They must be defined only once. */
     SHARED_BY_HEDDLE("dev.heddle.api.", "dev.heddle.system.", "dev.heddle.harness.", "dev.heddle.jvm.",
             "dev.heddle.loading.", "dev.heddle.invariants.", "dev.heddle.junit.", "dev.heddle.lockstep.",
@@ -28,7 +28,8 @@ public enum SpecialCase {
     /** Libraries that come with the actor library or with tests. Nobody expects them to be searched for races. */
     INFRASTRUCTURE("org.slf4j.", "ch.qos.logback.", "org.apache.logging.", "org.opentest4j.", "org.hamcrest.", "junit.",
             "org.assertj.", "org.apiguardian.", "org.scalactic.", "sbt.", "org.reactivestreams.", "org.agrona.",
-            "com.typesafe.", "dev.heddle.", "org.awaitility.", "org.checkerframework."),
+            "com.typesafe.", "dev.heddle.", "org.awaitility.", "org.checkerframework.", "org.testcontainers.",
+            "com.github.dockerjava.", "org.rnorth."),
 
     // ---- class loading ----
 

@@ -150,7 +150,7 @@ public final class Preemptions {
      * @param canStop returns false if the code is in a state in which it cannot be preempted; it may be slow
      */
     public boolean reach(Endpoint owner, String place, Sharing sharing, BooleanSupplier canStop) {
-        if (owner.node().isServer()) {
+        if (owner.isOnServer()) {
             return false;
         } else if (world.deviations().preempts(owner, place, sharing != Sharing.NONE, canStop)) {
             return true;

@@ -1,6 +1,7 @@
 package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.library.ProjectSettings;
 import dev.heddle.harness.world.Census;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
@@ -25,6 +26,7 @@ import java.util.List;
 public final class SocketCalls {
 
     private static final String LOCALHOST = "localhost";
+    private static final int POSTGRES_PORT = 5432;
     private static final SimulatedSockets SOCKETS = new SimulatedSockets(SocketCalls::caller);
 
     private SocketCalls() {}
@@ -113,6 +115,13 @@ public final class SocketCalls {
         }
 
         @Override
+        public void opened(Runnable close) {
+            if (process.isContainer()) {
+                process.onKill(close);
+            }
+        }
+
+        @Override
         public void connected(Census.Item connection) {
             process.track("connections", connection);
         }
@@ -124,8 +133,14 @@ public final class SocketCalls {
 
         @Override
         public boolean unknown(InetSocketAddress address) {
-            process.expectPeer("connected to " + address.getHostString() + ":" + address.getPort()
-                    + ", where no node and no simulated service listens", () -> !network().mayBeReal(address));
+            String place = address.getHostString() + ":" + address.getPort();
+            String action = "connected to " + place + ", where no node and no simulated service listens";
+            if (address.getPort() == POSTGRES_PORT && process.environment() != null && !process.hasPeers()) {
+                Carrier.deny(action, "to give the tests a server, add postgres=jdbc:postgresql://" + place
+                        + "/DATABASE to " + ProjectSettings.RESOURCE + "; see docs/testcontainers.md");
+            } else {
+                process.expectPeer(action, () -> !network().mayBeReal(address));
+            }
             return !process.hasPeers();
         }
 

@@ -16,6 +16,9 @@ public interface SocketOwner {
 
     WaitQueue newWaitQueue();
 
+    /** Records a new socket, with the action that closes it if the process ends while its node goes on. */
+    void opened(Runnable close);
+
     /** Records a new connection, which leaks if it stays open. */
     void connected(Census.Item connection);
 

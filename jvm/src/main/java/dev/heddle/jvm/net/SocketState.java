@@ -35,6 +35,7 @@ final class SocketState {
         this.host = host;
         options = new OptionValues(listens);
         waiting = host.newWaitQueue();
+        host.opened(this::close);
     }
 
     /** Runs code after each change of the socket. */

@@ -46,6 +46,7 @@ public final class TcpNetwork {
     private final Map<Integer, Supplier<Wiretap>> taps = new HashMap<>();
     /** The node behind each address that the application has for a service. */
     private final Map<InetSocketAddress, Node> services = new HashMap<>();
+    private final Map<Integer, Runnable> onDemand = new HashMap<>();
     private int freePorts;
 
     public TcpNetwork(Port port, List<Node> nodes) {
@@ -60,6 +61,7 @@ public final class TcpNetwork {
         usedPorts.clear();
         connections.clear();
         taps.clear();
+        onDemand.clear();
         services.clear();
         freePorts = 0;
     }
@@ -161,6 +163,11 @@ public final class TcpNetwork {
         return () -> remove(listener);
     }
 
+    /** Starts a server just before the first connection to its port. */
+    public void startOnDemand(int portNumber, Runnable start) {
+        onDemand.put(portNumber, start);
+    }
+
     /** Returns true if a node or a service has bound a port in this execution. */
     public boolean wasBound(int portNumber) {
         return usedPorts.contains(portNumber);
@@ -201,6 +208,7 @@ public final class TcpNetwork {
      * @param bound the address to which the socket is bound, or null
      */
     Connection connect(Node from, InetSocketAddress bound, InetSocketAddress to) {
+        Optional.ofNullable(onDemand.remove(to.getPort())).ifPresent(Runnable::run);
         boolean loopback = to.getAddress().isLoopbackAddress();
         Listener known = on(to.getPort())
                 .filter(listener -> listener.address().equals(to) || loopback && listener.isWildcard()

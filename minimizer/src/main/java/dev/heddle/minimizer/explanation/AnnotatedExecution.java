@@ -109,7 +109,8 @@ final class AnnotatedExecution implements StepListener {
         List<Note> own = new ArrayList<>(world.log().notes().take());
         own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world));
         Node acting = world.acted() < 0 ? null : world.nodes().get(world.acted());
-        if (acting != null && acting.isServer() && !acting.isService()) {
+        if (acting != null && !acting.isService()
+                && (acting.isServer() || action instanceof Pending step && step.receiver().isOnServer())) {
             ofServers.set(size());
             own.removeIf(note -> note.kind() != Kind.LOSS);
         }

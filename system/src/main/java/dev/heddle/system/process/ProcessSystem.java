@@ -99,7 +99,8 @@ public final class ProcessSystem extends ScenarioSystem {
 
     private void logged(String error) {
         Endpoint owner = SimulatedThread.currentOwner();
-        if (owner != null && owner.node() != null && hosts[owner.node().index()] != null) {
+        if (owner != null && owner.node() != null && hosts[owner.node().index()] != null
+                && !SimulatedProcess.current().isContainer()) {
             hosts[owner.node().index()].health.logged(error);
         }
     }
