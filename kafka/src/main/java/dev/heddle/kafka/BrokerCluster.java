@@ -45,12 +45,17 @@ public final class BrokerCluster implements KafkaBrokers {
         SimulatedProcess process = SimulatedProcess.current();
         var words = new ProtocolWords(this::nameOf, this::acknowledged, process.node().name());
         process.jvm().tcp().tap(process.node(), () -> new Conversation(process.jvm(), acknowledgements, words));
-        processes[broker] = new BrokerProcess(layout, broker);
+        start(broker);
         if (!hasTopics && running().count() == processes.length) {
             processes[broker].createTopics();
             hasTopics = true;
         }
         processes[broker].awaitShutdown();
+    }
+
+    @Override
+    public void start(int broker) throws Exception {
+        processes[broker] = new BrokerProcess(layout, broker);
     }
 
     private Stream<BrokerProcess> running() {

@@ -59,7 +59,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     private final Map<String, Integer> topics = new TreeMap<>();
     private final Map<String, String> overrides = new TreeMap<>();
     private int count;
-    private Supplier<Program> release = () -> Program.fromMaven(MAIN, "org.apache.kafka:kafka_2.13:" + VERSION);
+    private Supplier<Program> release = Kafka::fromMaven;
     private Program program;
     private List<ProcessSpec> servers;
     private KafkaBrokers brokers;
@@ -142,11 +142,19 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     @Override
     public List<ProcessSpec> servers() {
         if (servers == null) {
-            Path own = Path.of(URI.create(Kafka.class.getProtectionDomain().getCodeSource().getLocation().toString()));
-            program = new Program(MAIN, Stream.concat(release.get().classPath().stream(), Stream.of(own)).toList());
+            program = withOwnJar(release.get());
             servers = IntStream.range(0, count).mapToObj(this::server).toList();
         }
         return servers;
+    }
+
+    static Program fromMaven() {
+        return Program.fromMaven(MAIN, "org.apache.kafka:kafka_2.13:" + VERSION);
+    }
+
+    static Program withOwnJar(Program release) {
+        Path own = Path.of(URI.create(Kafka.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+        return new Program(MAIN, Stream.concat(release.classPath().stream(), Stream.of(own)).toList());
     }
 
     private ProcessSpec server(int index) {
@@ -183,13 +191,18 @@ public final class Kafka implements Service<Map<String, List<String>>> {
 
     @Override
     public void start(ServiceContext context) {
+        var layout = new KafkaBrokers.Layout(
+                IntStream.range(0, count).mapToObj(this::advertised).toList(), topics, overrides);
+        brokers = load(program, layout);
+    }
+
+    /** Returns brokers that have not started yet, on the class path of a program. */
+    static KafkaBrokers load(Program program, KafkaBrokers.Layout layout) {
         ClassLoader scenario = SimulatedProcess.current().jvm().loader();
         Class<?> type = SimulatedJvm.outside(() -> TargetClassPath.ofProgram(scenario, program.classPath(), MAIN, true)
                 .load("dev.heddle.kafka.BrokerCluster"));
-        var layout = new KafkaBrokers.Layout(
-                IntStream.range(0, count).mapToObj(this::advertised).toList(), topics, overrides);
         try {
-            brokers = (KafkaBrokers) type.getConstructor(KafkaBrokers.Layout.class).newInstance(layout);
+            return (KafkaBrokers) type.getConstructor(KafkaBrokers.Layout.class).newInstance(layout);
         } catch (ReflectiveOperationException | LinkageError e) {
             throw HookError.threw("the start of Kafka", e, "use the jars of Kafka " + VERSION);
         }

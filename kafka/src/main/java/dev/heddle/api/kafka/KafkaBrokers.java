@@ -26,6 +26,9 @@ public interface KafkaBrokers {
     /** Runs the broker with an index in the calling process, until that broker has shut down. */
     void run(int broker) throws Exception;
 
+    /** Starts the broker with an index in the calling process, and waits until it serves clients. */
+    void start(int broker) throws Exception;
+
     /** Returns true if a broker runs, and the topics have been created. */
     boolean isReady(int broker);
 

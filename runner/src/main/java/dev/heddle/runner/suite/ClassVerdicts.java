@@ -1,6 +1,8 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
@@ -199,8 +201,11 @@ final class ClassVerdicts {
             details.add(files.options().known().file() + " lists this test, but not its failure with " + tally.signature
                     + "; fix that failure, or write the list again");
         }
-        // The plain runtime does not look for races, so its result would say nothing.
-        if (!passes && tally.rejection == null && tally.executions > 0 && !failing.failures().get(test).isRace()) {
+        List<Remark> remarks = failing.progress().remarks();
+        details.addAll(new Caveats(Set.copyOf(remarks)).ofFind());
+        // The plain runtime does not look for races, and lacks Heddle's servers, so its result would say nothing.
+        if (!passes && tally.rejection == null && tally.executions > 0 && !failing.failures().get(test).isRace()
+                && Remark.Topic.CONTAINER.textsIn(remarks).isEmpty()) {
             comparable.add(test);
         }
         String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);

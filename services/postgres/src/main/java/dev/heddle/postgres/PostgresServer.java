@@ -63,7 +63,7 @@ public final class PostgresServer {
             long beginNanos = jvm.background().machine().wallNanos() - (host.port().nowNanos() - World.EPOCH_NANOS);
             directory = RealWorld
                     .call(() -> DataDirectories.shared().open(setup, TimeUnit.NANOSECONDS.toMicros(beginNanos)));
-            jvm.background().releaseAtEnd(() -> RealWorld.run(directory::close));
+            jvm.background().releaseAtEnd(this::discardData);
         }
         long seed = host.port().random().nextLong();
         tree = RealWorld.call(() -> Postmaster.start(directory, setup, seed, LockstepService.nowMicros(host)));
@@ -84,6 +84,14 @@ public final class PostgresServer {
     /** Kills the server, and resets its connections. */
     public void kill() {
         service.kill();
+    }
+
+    /** Gives up the data directory of a server that has ended. */
+    void discardData() {
+        if (directory != null) {
+            RealWorld.run(directory::close);
+            directory = null;
+        }
     }
 
     /** Returns the reader for properties. Ends the evaluation of the calling property if the server is down. */

@@ -26,6 +26,7 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.StaticState;
+import dev.heddle.system.container.LocalServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,7 @@ final class TestSystem implements TargetSystem {
     private void runTests() {
         main = Thread.currentThread();
         try {
+            LocalServer.offerConfigured(process);
             program.run();
         } catch (ProcessEnded | HookError known) {
             throw known;

@@ -11,11 +11,7 @@ public final class Internals {
     private Internals() {}
 
     public static Object read(Object object, String name) {
-        try {
-            return read(object, object.getClass().getDeclaredField(name));
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("cannot read the field " + object.getClass() + "." + name, e);
-        }
+        return read(object, field(object.getClass(), name));
     }
 
     /** Returns the value of the first field with this type in the object's class or its superclasses. */
@@ -34,6 +30,27 @@ public final class Internals {
             return field.get(object);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("cannot read the field " + field, e);
+        }
+    }
+
+    /** Assigns a field that a class declares, which may be private. Returns the object. */
+    public static <T> T write(T object, Class<?> owner, String name, Object value) {
+        try {
+            field(owner, name).set(object, value);
+            return object;
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("cannot write the field " + owner + "." + name, e);
+        }
+    }
+
+    /** Returns a field that a class declares, made accessible. */
+    public static Field field(Class<?> owner, String name) {
+        try {
+            Field field = owner.getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("cannot read the field " + owner + "." + name, e);
         }
     }
 

@@ -1,0 +1,93 @@
+package dev.heddle.libraries.testcontainers;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.NotFoundException;
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.container.Container;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.testcontainers.containers.output.ToStringConsumer;
+import org.testcontainers.containers.output.WaitingConsumer;
+import org.testcontainers.shaded.com.github.dockerjava.core.command.InspectContainerCmdImpl;
+
+/** The Docker of one process. It describes the containers that run, and refuses everything else. */
+public final class DockerStub {
+    /** The containers by their ids. */
+    final Map<String, RunningContainer> running = new HashMap<>();
+
+    record RunningContainer(Container server, InspectContainerResponse info) {}
+
+    private DockerStub() {}
+
+    static DockerStub current() {
+        return SimulatedProcess.current().singleton(DockerStub.class, DockerStub::new);
+    }
+
+    /** Returns the result of a method of {@code DockerClientFactory}. */
+    public static Object answerOfFactory(String method) {
+        return switch (method) {
+            case "client" -> Proxy.newProxyInstance(
+                    DockerClient.class.getClassLoader(), new Class<?>[] {DockerClient.class}, DockerStub::answer);
+            case "dockerHostIpAddress" -> "localhost";
+            case "checkMountableFile" -> true;
+            default -> throw refusalOfCall(method);
+        };
+    }
+
+    private static Object answer(Object client, Method method, Object[] arguments) {
+        return switch (method.getName()) {
+            case "authConfig" -> null;
+            case "toString" -> "Heddle";
+            case "hashCode" -> 0;
+            case "equals" -> client == arguments[0];
+            case "inspectContainerCmd" -> new InspectContainerCmdImpl(
+                    command -> current().inspect(command.getContainerId()), (String) arguments[0]);
+            default -> throw refusalOfCall(method.getName());
+        };
+    }
+
+    private InspectContainerResponse inspect(String id) {
+        if (!running.containsKey(id)) {
+            throw new NotFoundException("No such container: " + id);
+        }
+        return running.get(id).info();
+    }
+
+    /** Refuses a file for a running container, except for the script by which Testcontainers starts Kafka. */
+    public static void copyFile(String path) {
+        if (!path.endsWith("/testcontainers_start.sh")) {
+            refuse("copied " + path + " to a running container");
+        }
+    }
+
+    /** Refuses the consumers with which tests examine the output of a container. Other consumers get no output. */
+    public static void followOutput(Object consumer) {
+        if (consumer instanceof ToStringConsumer || consumer instanceof WaitingConsumer) {
+            refuse("read the output of a container with a " + consumer.getClass().getSimpleName());
+        }
+    }
+
+    /** @param action such as "started Docker Compose" */
+    public static void refuse(String action) {
+        throw refusal(action);
+    }
+
+    /** Names the method of Testcontainers that the application has called, or else the given method of Docker. */
+    private static Error refusalOfCall(String method) {
+        return refusal("called " + Stream.of(new Throwable().getStackTrace())
+                .dropWhile(frame -> frame.getClassName().matches("dev\\.heddle\\.(libraries|aspects).*|.*\\$Proxy.*"))
+                .takeWhile(frame -> frame.getClassName().matches("(org.testcontainers|com.github.dockerjava)\\..*"))
+                .map(StackTraceElement::getMethodName).reduce(method, (inner, outer) -> outer));
+    }
+
+    private static Error refusal(String action) {
+        return Carrier.refusal(action + ", for which Testcontainers needs a real Docker",
+                "start PostgreSQL and Kafka as single containers, and use them only through their ports;"
+                        + " see docs/testcontainers.md");
+    }
+}

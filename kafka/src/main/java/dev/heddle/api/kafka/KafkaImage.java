@@ -1,0 +1,87 @@
+package dev.heddle.api.kafka;
+
+import dev.heddle.api.Program;
+import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.system.container.Container;
+import dev.heddle.system.container.ContainerImage;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A single broker in KRaft mode, in place of the images of Apache and Confluent. */
+final class KafkaImage implements ContainerImage {
+    private static final String PREFIX = "KAFKA_";
+    private static final int CLIENT_PORT = 9092;
+    private static final int ZOOKEEPER_PORT = 2181;
+
+    /** The settings that tie a broker to the network and the files of its container. Heddle has its own. */
+    private static final String WIRING = "(advertised.)?listeners|listener.security.protocol.map|(broker|node).id"
+            + "|inter.broker.listener.name|process.roles|controller.(listener|quorum).*|zookeeper.*|log.dirs?";
+
+    @Override
+    public void start(Container container) throws Exception {
+        Map<String, String> settings = settings(container);
+        requireSupported(container, settings);
+        int port = container.hostPort(container.spec().ports().keySet().stream().filter(one -> one != ZOOKEEPER_PORT)
+                .findFirst().orElse(CLIENT_PORT));
+        String controller = "localhost:" + container.process().jvm().tcp().freePort();
+        settings.keySet().removeIf(key -> key.matches(WIRING));
+        settings.put("listeners", "PLAINTEXT://:" + port + ",CONTROLLER://" + controller);
+        settings.put("advertised.listeners", "PLAINTEXT://localhost:" + port);
+        settings.put("controller.quorum.voters", "1@" + controller);
+        KafkaBrokers broker = Kafka.load(program(), new KafkaBrokers.Layout(
+                List.of(InetSocketAddress.createUnresolved("localhost", port)), Map.of(), settings));
+        if (!container.image().isFrom("apache/kafka.*") || !container.image().tag().equals(Kafka.VERSION)) {
+            container.runsInstead("Kafka " + Kafka.VERSION);
+        }
+        container.process().loadsFrom(broker.getClass().getClassLoader());
+        container.runMain(() -> {
+            broker.start(0);
+            return null;
+        });
+    }
+
+    /** Returns the settings in the environment, in which one, two and three underscores stand for ".", "_" and "-". */
+    private static Map<String, String> settings(Container container) {
+        Map<String, String> settings = new TreeMap<>();
+        container.spec().environment().forEach((name, value) -> {
+            if (name.startsWith(PREFIX)) {
+                settings.put(name.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '.')
+                        .replace("...", "-").replace("..", "_"), value);
+            }
+        });
+        return settings;
+    }
+
+    private static void requireSupported(Container container, Map<String, String> settings) {
+        String command = String.join(" ", container.spec().command());
+        String listeners = settings.get("listeners") + " " + settings.get("listener.security.protocol.map");
+        if (listeners.matches(".*(SASL|SSL).*")) {
+            throw container.unsupported("SASL or TLS", "use a PLAINTEXT listener");
+        } else if (settings.getOrDefault("controller.quorum.voters", "").contains(",")
+                || !settings.getOrDefault("process.roles", "controller").contains("controller")
+                || !settings.getOrDefault("zookeeper.connect", "localhost:").startsWith("localhost:")) {
+            throw container.unsupported("other brokers or an external ZooKeeper",
+                    "use a single container, or Kafka.at(address).brokers(number) in a scenario");
+        } else if (container.spec().ports().keySet().stream().filter(port -> port != ZOOKEEPER_PORT).count() > 1) {
+            throw container.unsupported("the ports " + container.spec().ports().keySet(), "expose only one port");
+        } else if (!container.spec().files().isEmpty()) {
+            throw container.unsupported("the file " + container.spec().files().firstKey(), "configure it by withEnv");
+        } else if (!command.isEmpty() && !command.endsWith("/testcontainers_start.sh")) {
+            throw container.unsupported("the command '" + command + "'", "configure it by withEnv");
+        }
+    }
+
+    private static Program program() {
+        try {
+            // The first use downloads Kafka, which must not count as a test that hangs.
+            return SimulatedJvm.outside(() -> Watchdog.excusing(() -> Kafka.withOwnJar(Kafka.fromMaven())));
+        } catch (IllegalArgumentException e) {
+            throw Carrier.refusal("started a container of Kafka, whose jars are missing", e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.heddle.postgres;
+
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.library.ProjectSettings;
+import dev.heddle.jvm.ServiceProcess;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.container.Container;
+import dev.heddle.system.container.ContainerImage;
+import dev.heddle.system.container.LocalServer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The PostgreSQL of this machine, in place of the official Docker image or of a server at a fixed address. */
+final class PostgresImage implements ContainerImage, LocalServer {
+    private static final String SCRIPTS = "/docker-entrypoint-initdb.d/";
+    private static final Pattern SETTING = Pattern.compile("(-c ?|--)(?<name>[\\w.-]+)=(?<value>.*)");
+
+    /** The arguments of {@code initdb} that change nothing that a client could notice. */
+    private static final String HARMLESS_ARGUMENTS = "(?i)(\\s*(--data-checksums|--no-?sync|--auth\\S*"
+            + "|(-E ?|--encoding[= ])'?UTF-?8'?|--(locale|lc-\\w+)[= ]'?en_US.UTF-?8'?))*\\s*";
+
+    @Override
+    public void start(Container container) {
+        Map<String, String> environment = new TreeMap<>(container.spec().environment());
+        environment.values().removeIf(String::isEmpty);
+        environment.forEach((name, value) -> {
+            if (name.matches("POSTGRES_.*_FILE")
+                    || name.equals("POSTGRES_INITDB_ARGS") && !value.matches(HARMLESS_ARGUMENTS)) {
+                throw container.unsupported(name + "=" + value, "remove the variable");
+            }
+        });
+        DatabaseSetup.Credentials owner = owner(environment);
+        Map<String, String> settings = settings(container);
+        if (environment.containsKey("TZ")) {
+            settings.putIfAbsent("timezone", environment.get("TZ"));
+        }
+        int port = Integer.parseInt(settings.getOrDefault("port", environment.getOrDefault("PGPORT", "5432")));
+        boot(container.process(), container.hostPort(port), new DatabaseSetup(
+                environment.getOrDefault("POSTGRES_DB", owner.user()), owner, scripts(container), settings));
+        int version = PostgresServer.majorVersion();
+        if (!container.image().isFrom("postgres")) {
+            container.runsInstead("PostgreSQL " + version + " and the extensions of this machine");
+        } else if (!container.image().tag().matches(version + "(\\D.*)?")) {
+            container.runsInstead("PostgreSQL " + version);
+        }
+    }
+
+    @Override
+    public void offerTo(SimulatedProcess tests, ProjectSettings.LocalDatabase settings) {
+        PostgresUrl url = PostgresUrl.parse(settings.url());
+        DatabaseSetup setup = new DatabaseSetup(url.setup().database(), url.setup().owner(),
+                settings.scripts().stream().map(name -> DatabaseSetup.readScript(name, tests.loader())).toList(),
+                Map.of());
+        tests.jvm().tcp().route(url.host(), url.port(), tests.node());
+        tests.jvm().tcp().startOnDemand(url.port(), () -> boot(tests.startContainer("postgres"), url.port(), setup));
+    }
+
+    private static void boot(SimulatedProcess container, int port, DatabaseSetup setup) {
+        PostgresServer server = new PostgresServer(setup);
+        try {
+            server.boot(ServiceProcess.inContainer(container, port));
+        } catch (HookError error) {
+            // A driver or a test framework would catch the error, and report it as a failure of the test.
+            container.jvm().fail(error);
+            throw error;
+        }
+        container.onKill(server::kill);
+        container.releaseAtEnd(server::discardData);
+    }
+
+    private static DatabaseSetup.Credentials owner(Map<String, String> environment) {
+        boolean trusts = "trust".equals(environment.get("POSTGRES_HOST_AUTH_METHOD"));
+        if (!trusts && !environment.containsKey("POSTGRES_PASSWORD")) {
+            throw new IllegalStateException("the image needs POSTGRES_PASSWORD, or POSTGRES_HOST_AUTH_METHOD=trust");
+        }
+        return new DatabaseSetup.Credentials(environment.getOrDefault("POSTGRES_USER", Postmaster.ADMIN),
+                trusts ? "" : environment.get("POSTGRES_PASSWORD"));
+    }
+
+    /** Returns the settings of a command such as {@code postgres -c fsync=off -N 200}. */
+    private static Map<String, String> settings(Container container) {
+        Map<String, String> settings = new TreeMap<>();
+        var words = container.spec().command().stream().filter(word -> !word.isEmpty())
+                .dropWhile(word -> word.matches("docker-entrypoint.sh|postgres")).iterator();
+        while (words.hasNext()) {
+            String word = words.next();
+            String option = word.matches("-[cN]") && words.hasNext() ? word + " " + words.next() : word;
+            Matcher setting = SETTING.matcher(option.replaceFirst("^-N ?", "--max_connections="));
+            if (!setting.matches() || option.matches("(-c ?|--)(ssl=(on|true|1)|(config|hba)[_-]file=.*)")) {
+                throw container.unsupported("'" + option + "' in its command",
+                        "pass only settings, as in postgres -c max_connections=200, and use no TLS");
+            }
+            settings.put(setting.group("name").toLowerCase(Locale.ROOT).replace('-', '_'), setting.group("value"));
+        }
+        return settings;
+    }
+
+    /** Returns the scripts that the image would run, in the order of their names. The server sees no other files. */
+    private static List<String> scripts(Container container) {
+        List<String> scripts = new ArrayList<>();
+        container.spec().files().forEach((path, bytes) -> {
+            if (path.matches(SCRIPTS + "[^/]+\\.sql")) {
+                scripts.add(new String(bytes, StandardCharsets.UTF_8));
+            } else if (!path.matches(SCRIPTS + "(\\..*|.*\\.md)?")) {
+                throw container.unsupported("the file " + path, "use only *.sql files in " + SCRIPTS);
+            }
+        });
+        return scripts;
+    }
+}

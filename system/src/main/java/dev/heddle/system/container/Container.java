@@ -1,0 +1,152 @@
+package dev.heddle.system.container;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.NamedTask;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.WaitingThreads;
+import dev.heddle.jvm.net.WaitQueue;
+import java.net.BindException;
+import java.util.concurrent.Callable;
+
+/**
+ * A server that the application has started on its own node. It is reached at {@code localhost}, and ends with the
+ * application's process.
+ */
+public final class Container {
+    private final ImageName image;
+    private final ContainerSpec spec;
+    private final SimulatedProcess process;
+
+    private Container(ImageName image, ContainerSpec spec, SimulatedProcess process) {
+        this.image = image;
+        this.spec = spec;
+        this.process = process;
+    }
+
+    /** Refuses an image for which there is no server, and a caller that is not a process. */
+    public static void requireSupported(ImageName image) {
+        KnownImage.of(image);
+        if (SimulatedThread.current() == null || SimulatedProcess.current().environment() == null) {
+            throw Carrier.refusal("started a container of the image " + image + " outside of a process",
+                    "start it in the code of a process, or give the scenario a server with Scenario.uses");
+        }
+    }
+
+    /**
+     * Starts a {@linkplain #requireSupported supported} container beside the calling process, and waits until its
+     * server accepts clients.
+     *
+     * @throws Exception if the real container would not start either
+     */
+    public static Container start(ImageName image, ContainerSpec spec) throws Exception {
+        SimulatedProcess parent = SimulatedProcess.current();
+        KnownImage known = KnownImage.of(image);
+        ContainerImage server = known.load(parent.jvm()).orElseThrow(() -> Carrier.refusal(
+                "started a container of the image " + image + " without heddle-" + known.id(), known.howToAdd()));
+        for (int port : parent.jvm().tcp().portsOf(parent.node())) {
+            if (spec.ports().containsValue(port)) {
+                throw new BindException("port " + port + " is already allocated");
+            }
+        }
+        String name = known.id() + "-" + (parent.statics().next("containers of " + known.id()) + 1);
+        Container container = new Container(image, spec, parent.startContainer(name));
+        try {
+            server.start(container);
+            return container;
+        } catch (Exception e) {
+            container.stop();
+            throw e;
+        }
+    }
+
+    public ImageName image() {
+        return image;
+    }
+
+    public ContainerSpec spec() {
+        return spec;
+    }
+
+    public SimulatedProcess process() {
+        return process;
+    }
+
+    /** Returns the host's port for a port of the container. A port that is not published gets one that nobody knows. */
+    public int hostPort(int port) {
+        return spec.ports().containsKey(port) ? spec.ports().get(port) : process.jvm().tcp().freePort();
+    }
+
+    /**
+     * Tells the user that the server differs from the image's.
+     *
+     * @param server the product and its version
+     */
+    public void runsInstead(String server) {
+        process.jvm().port().remark(new Remark(Remark.Topic.IMITATED, "the image " + image + " with " + server));
+    }
+
+    /**
+     * Refuses a part of the configuration, and returns the error to throw.
+     *
+     * @param part such as "the file /init.sh"
+     */
+    public Error unsupported(String part, String remedy) {
+        return Carrier.refusal("started a container of the image " + image + " with " + part
+                + ", which Heddle does not support", remedy + "; see docs/testcontainers.md");
+    }
+
+    /** Runs code on the container's main thread, waits for its end, and passes on its exception. */
+    public void runMain(Callable<?> code) throws Exception {
+        Completion end = new Completion();
+        inNextStep("start", () -> process.startMain(() -> {
+            try {
+                code.call();
+            } catch (Exception e) {
+                end.failure = e;
+            }
+            end.complete();
+        }));
+        end.await();
+        if (end.failure != null) {
+            throw end.failure;
+        }
+    }
+
+    /** Kills the server, and waits until its connections are closed. Its data are lost. */
+    public void stop() {
+        Completion end = new Completion();
+        inNextStep("kill", () -> {
+            process.kill();
+            end.complete();
+        });
+        end.await();
+    }
+
+    private void inNextStep(String name, Runnable action) {
+        process.jvm().port().ready(new NamedTask(process.endpoint(), name, false), action);
+    }
+
+    /** The end of some work of the container, for which a thread of the application waits. */
+    private static final class Completion {
+        private final WaitQueue waiting = new WaitingThreads();
+        private boolean done;
+        private Exception failure;
+
+        void complete() {
+            done = true;
+            waiting.signal();
+        }
+
+        void await() {
+            boolean interrupted = false;
+            while (!waiting.await(() -> done, WaitQueue.FOREVER)) {
+                interrupted |= Thread.interrupted();
+            }
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}
