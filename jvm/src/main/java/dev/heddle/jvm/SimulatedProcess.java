@@ -10,12 +10,15 @@ import dev.heddle.harness.world.Census;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
 import java.io.PrintStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
@@ -39,6 +42,7 @@ public final class SimulatedProcess {
     ClassLoader loader;
     /** The environment variables, or null if they are those of Heddle's own process. */
     private Map<String, String> environment;
+    private final Deque<Map<String, String>> stubbedEnvironments = new ArrayDeque<>();
     Thread.UncaughtExceptionHandler defaultHandler;
     /** The stream that the application has made its standard error, or null. */
     PrintStream errorStream;
@@ -208,7 +212,17 @@ public final class SimulatedProcess {
 
     /** Returns the environment variables, or null unless the process {@link #runsAlone}. */
     public Map<String, String> environment() {
-        return environment;
+        if (stubbedEnvironments.isEmpty()) {
+            return environment;
+        }
+        Map<String, String> variables = new TreeMap<>(stubbedEnvironments.element());
+        variables.values().removeIf(Objects::isNull);
+        return Collections.unmodifiableMap(variables);
+    }
+
+    /** Returns the modifiable stack of the maps by which tests replace the environment. A null value is unset. */
+    public Deque<Map<String, String>> stubbedEnvironments() {
+        return stubbedEnvironments;
     }
 
     public StaticState statics() {
