@@ -453,6 +453,7 @@
       <modules>
         <module>checks/libraries</module>
         <module>checks/databases</module>
+        <module>checks/containers</module>
         <module>checks/known-bugs</module>
         <module>checks/stories</module>
         <module>checks/opendaylight</module>

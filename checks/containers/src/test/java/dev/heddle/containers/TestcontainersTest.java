@@ -1,0 +1,82 @@
+package dev.heddle.containers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the ordinary tests of this module with the command line. */
+class TestcontainersTest {
+    private static final String VERSION_1 = "target/version-1/*";
+    private static final String VERSION_2 = "target/version-2/*";
+    private static final String[] REFUSALS = {
+        "the image redis:7",
+        "called execInContainer",
+        "called getLogs",
+        "called pauseContainerCmd",
+        "with a WaitingConsumer",
+        "copied /data.csv",
+        "the file /docker-entrypoint-initdb.d/users.sh",
+        "-c ssl=on",
+        "POSTGRES_INITDB_ARGS=--locale=C",
+        "Docker Compose",
+        "from a Dockerfile",
+        "add postgres=jdbc:postgresql://localhost:5432/DATABASE to heddle.properties",
+    };
+
+    @TempDir
+    private Path out;
+
+    @Test
+    void version1RunsWithoutTheModuleForKafka() throws Exception {
+        String output = heddle(13, "test WithPostgres NeedsDocker --executions 1", VERSION_1);
+        assertSays(output, REFUSALS);
+        assertSays(output, "13 rejected, 6 passed", "add the test dependency dev.heddle:heddle-kafka");
+    }
+
+    @Test
+    void version2RunsInSeveralOrders() throws Exception {
+        String output = heddle(13, "test With* NeedsDocker --executions 2",
+                VERSION_2 + File.pathSeparator + "../../kafka/target/heddle-kafka.jar");
+        assertSays(output, REFUSALS);
+        assertSays(output, "13 rejected, 8 passed", "SASL or TLS", "replaced the image apache/kafka:3.8.0 with Kafka");
+    }
+
+    @Test
+    void failuresShowTheStatementsAndTheVersion() throws Exception {
+        String output = heddle(10, "test Mistaken --executions 20", VERSION_2);
+        assertSays(output, "1 flaky", "1 failed", "SELECT count FROM stock", "which returns (3)",
+                "note: Heddle replaced the image postgres:9.6 with PostgreSQL");
+        assertFalse(output.contains("plain runtime"), output);
+    }
+
+    @Test
+    void aContainerEndsWithItsProcess() throws Exception {
+        heddle(0, "fuzz " + CrashingShop.class.getName() + "#scenario --executions 3", VERSION_2);
+    }
+
+    private String heddle(int exitCode, String arguments, String jars) throws Exception {
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1", "-jar", "../../tools/cli/target/heddle.jar"));
+        command.addAll(List.of(arguments.split(" ")));
+        command.addAll(List.of("--seed", "1", "--jobs", "1", "--out", out.toString(), "--classpath",
+                String.join(File.pathSeparator, "target/classes", "target/lib/*", jars)));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(exitCode, process.waitFor(), output);
+        return output;
+    }
+
+    private static void assertSays(String output, String... parts) {
+        for (String part : parts) {
+            assertTrue(output.contains(part), () -> "'" + part + "' is missing in\n" + output);
+        }
+    }
+}
