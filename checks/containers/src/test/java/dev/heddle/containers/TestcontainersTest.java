@@ -19,7 +19,7 @@ class TestcontainersTest {
     private static final String[] REFUSALS = {
         "the image redis:7",
         "called execInContainer",
-        "called getLogs",
+        "called getLogs, for which Testcontainers needs a real Docker (at NeedsDocker.logs",
         "called pauseContainerCmd",
         "with a WaitingConsumer",
         "copied /data.csv",
@@ -35,26 +35,20 @@ class TestcontainersTest {
     private Path out;
 
     @Test
-    void version1RunsWithoutTheModuleForKafka() throws Exception {
-        String output = heddle(13, "test WithPostgres NeedsDocker --executions 1", VERSION_1);
+    void version1RunsInSeveralOrdersAndExplainsFailures() throws Exception {
+        String output = heddle(10, "test WithPostgres NeedsDocker Mistaken --executions 4", VERSION_1);
         assertSays(output, REFUSALS);
-        assertSays(output, "13 rejected, 6 passed", "add the test dependency dev.heddle:heddle-kafka");
+        assertSays(output, "1 failed, 1 flaky, 13 rejected, 6 passed", "dependency dev.heddle:heddle-kafka",
+                "SELECT count FROM stock", "which returns (3)", "note: Heddle replaced the image postgres:9.6");
+        assertFalse(output.contains("plain runtime") || output.contains("closes its connection"), output);
     }
 
     @Test
-    void version2RunsInSeveralOrders() throws Exception {
-        String output = heddle(13, "test With* NeedsDocker --executions 2",
+    void version2RunsWithKafka() throws Exception {
+        String output = heddle(13, "test With* NeedsDocker --executions 1",
                 VERSION_2 + File.pathSeparator + "../../kafka/target/heddle-kafka.jar");
         assertSays(output, REFUSALS);
         assertSays(output, "13 rejected, 8 passed", "SASL or TLS", "replaced the image apache/kafka:3.8.0 with Kafka");
-    }
-
-    @Test
-    void failuresShowTheStatementsAndTheVersion() throws Exception {
-        String output = heddle(10, "test Mistaken --executions 20", VERSION_2);
-        assertSays(output, "1 flaky", "1 failed", "SELECT count FROM stock", "which returns (3)",
-                "note: Heddle replaced the image postgres:9.6 with PostgreSQL");
-        assertFalse(output.contains("plain runtime"), output);
     }
 
     @Test

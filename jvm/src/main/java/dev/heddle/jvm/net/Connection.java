@@ -164,9 +164,9 @@ public final class Connection {
         }
     }
 
-    /** Returns true for the orderly end of a connection to a service, which explanations leave out. */
+    /** Returns true for the orderly end of a connection to a service or a container. Explanations omit it. */
     boolean isRoutineEnd(Segment.Kind kind) {
-        return kind == Segment.Kind.CLOSE && serviceClient() != null;
+        return kind == Segment.Kind.CLOSE && (serviceClient() != null || peerNode == node && isTapped());
     }
 
     private String describeEnd(Segment.Kind kind) {
