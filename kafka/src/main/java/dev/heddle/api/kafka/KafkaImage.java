@@ -4,8 +4,8 @@ import dev.heddle.api.Program;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.system.container.Container;
 import dev.heddle.system.container.ContainerImage;
+import dev.heddle.system.container.SimulatedContainer;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,7 @@ final class KafkaImage implements ContainerImage {
             + "|inter.broker.listener.name|process.roles|controller.(listener|quorum).*|zookeeper.*|log.dirs?";
 
     @Override
-    public void start(Container container) throws Exception {
+    public void start(SimulatedContainer container) throws Exception {
         Map<String, String> settings = settings(container);
         requireSupported(container, settings);
         int port = container.hostPort(container.spec().ports().keySet().stream().filter(one -> one != ZOOKEEPER_PORT)
@@ -46,7 +46,7 @@ final class KafkaImage implements ContainerImage {
     }
 
     /** Returns the settings in the environment, in which one, two and three underscores stand for ".", "_" and "-". */
-    private static Map<String, String> settings(Container container) {
+    private static Map<String, String> settings(SimulatedContainer container) {
         Map<String, String> settings = new TreeMap<>();
         container.spec().environment().forEach((name, value) -> {
             if (name.startsWith(PREFIX)) {
@@ -57,7 +57,7 @@ final class KafkaImage implements ContainerImage {
         return settings;
     }
 
-    private static void requireSupported(Container container, Map<String, String> settings) {
+    private static void requireSupported(SimulatedContainer container, Map<String, String> settings) {
         String command = String.join(" ", container.spec().command());
         String listeners = settings.get("listeners") + " " + settings.get("listener.security.protocol.map");
         if (listeners.matches(".*(SASL|SSL).*")) {

@@ -4,9 +4,9 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.library.ProjectSettings;
 import dev.heddle.jvm.ServiceProcess;
 import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.system.container.Container;
 import dev.heddle.system.container.ContainerImage;
 import dev.heddle.system.container.LocalServer;
+import dev.heddle.system.container.SimulatedContainer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
             + "|(-E ?|--encoding[= ])'?UTF-?8'?|--(locale|lc-\\w+)[= ]'?en_US.UTF-?8'?))*\\s*";
 
     @Override
-    public void start(Container container) {
+    public void start(SimulatedContainer container) {
         Map<String, String> environment = new TreeMap<>(container.spec().environment());
         environment.values().removeIf(String::isEmpty);
         environment.forEach((name, value) -> {
@@ -84,7 +84,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
     }
 
     /** Returns the settings of a command such as {@code postgres -c fsync=off -N 200}. */
-    private static Map<String, String> settings(Container container) {
+    private static Map<String, String> settings(SimulatedContainer container) {
         Map<String, String> settings = new TreeMap<>();
         var words = container.spec().command().stream().filter(word -> !word.isEmpty())
                 .dropWhile(word -> word.matches("docker-entrypoint.sh|postgres")).iterator();
@@ -102,7 +102,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
     }
 
     /** Returns the scripts that the image would run, in the order of their names. The server sees no other files. */
-    private static List<String> scripts(Container container) {
+    private static List<String> scripts(SimulatedContainer container) {
         List<String> scripts = new ArrayList<>();
         container.spec().files().forEach((path, bytes) -> {
             if (path.matches(SCRIPTS + "[^/]+\\.sql")) {

@@ -11,5 +11,5 @@ public interface ContainerImage {
      *
      * @throws Exception if the real container would not start either
      */
-    void start(Container container) throws Exception;
+    void start(SimulatedContainer container) throws Exception;
 }

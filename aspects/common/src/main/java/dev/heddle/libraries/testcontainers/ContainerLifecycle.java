@@ -8,9 +8,9 @@ import com.github.dockerjava.api.model.NetworkSettings;
 import com.github.dockerjava.api.model.Ports;
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.system.container.Container;
 import dev.heddle.system.container.ContainerSpec;
 import dev.heddle.system.container.ImageName;
+import dev.heddle.system.container.SimulatedContainer;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -34,7 +34,7 @@ public final class ContainerLifecycle {
 
     private void start() {
         ImageName image = image();
-        Container.requireSupported(image);
+        SimulatedContainer.requireSupported(image);
         try {
             callBack("configure");
             container.getLogConsumers().forEach(DockerStub::followOutput);
@@ -43,7 +43,7 @@ public final class ContainerLifecycle {
             ContainerSpec spec = ContainerSpecs.of(container, command);
             InspectContainerResponse info = describe(command, spec);
             DockerStub.current().running
-                    .put(info.getId(), new DockerStub.RunningContainer(Container.start(image, spec), info));
+                    .put(info.getId(), new DockerStub.RunningContainer(SimulatedContainer.start(image, spec), info));
             assign(info.getId(), info);
             callBack("containerIsCreated", info.getId());
             callBack("containerIsStarting", info, false);

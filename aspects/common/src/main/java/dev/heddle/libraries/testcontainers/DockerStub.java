@@ -5,7 +5,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.system.container.Container;
+import dev.heddle.system.container.SimulatedContainer;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ public final class DockerStub {
     /** The containers by their ids. */
     final Map<String, RunningContainer> running = new HashMap<>();
 
-    record RunningContainer(Container server, InspectContainerResponse info) {}
+    record RunningContainer(SimulatedContainer server, InspectContainerResponse info) {}
 
     private DockerStub() {}
 

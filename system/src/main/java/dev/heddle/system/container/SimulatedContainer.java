@@ -14,12 +14,12 @@ import java.util.concurrent.Callable;
  * A server that the application has started on its own node. It is reached at {@code localhost}, and ends with the
  * application's process.
  */
-public final class Container {
+public final class SimulatedContainer {
     private final ImageName image;
     private final ContainerSpec spec;
     private final SimulatedProcess process;
 
-    private Container(ImageName image, ContainerSpec spec, SimulatedProcess process) {
+    private SimulatedContainer(ImageName image, ContainerSpec spec, SimulatedProcess process) {
         this.image = image;
         this.spec = spec;
         this.process = process;
@@ -40,7 +40,7 @@ public final class Container {
      *
      * @throws Exception if the real container would not start either
      */
-    public static Container start(ImageName image, ContainerSpec spec) throws Exception {
+    public static SimulatedContainer start(ImageName image, ContainerSpec spec) throws Exception {
         SimulatedProcess parent = SimulatedProcess.current();
         KnownImage known = KnownImage.of(image);
         ContainerImage server = known.load(parent.jvm()).orElseThrow(() -> Carrier.refusal(
@@ -51,7 +51,7 @@ public final class Container {
             }
         }
         String name = known.id() + "-" + (parent.statics().next("containers of " + known.id()) + 1);
-        Container container = new Container(image, spec, parent.startContainer(name));
+        SimulatedContainer container = new SimulatedContainer(image, spec, parent.startContainer(name));
         try {
             server.start(container);
             return container;
