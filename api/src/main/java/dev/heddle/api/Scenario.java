@@ -216,6 +216,15 @@ public final class Scenario {
     }
 
     /**
+     * Allows further classes in commands, with their permitted subclasses. A schedule may only name the classes that
+     * occur in samples of the scenario's commands, so a very rare command or a handwritten one may need this.
+     */
+    public Scenario commandClasses(Class<?>... classes) {
+        definition.clientCommands().allow(List.of(classes));
+        return this;
+    }
+
+    /**
      * Lets clients send commands that contain a reply address, as messages to typed actors do:
      * {@code (rng, client) -> new Buy(rng.between(1, 3), typedRef(client))}.
      */
@@ -472,7 +481,7 @@ public final class Scenario {
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days
      */
     public Scenario eventually(String id, Duration within, Predicate<States> property) {
-        return eventually(id, within, () -> new FinalStateMonitor(id, definition, property, false));
+        return eventually(id, within, () -> new FinalStateMonitor(id, definition, () -> property, false));
     }
 
     /**
@@ -484,7 +493,7 @@ public final class Scenario {
      */
     public <M> Scenario eventually(String id, Duration within, Supplier<M> memory, BiPredicate<M, States> property) {
         return eventually(id, within,
-                () -> new FinalStateMonitor(id, definition, ReadStates.remembering(memory, property), true));
+                () -> new FinalStateMonitor(id, definition, () -> ReadStates.remembering(memory, property), true));
     }
 
     private Scenario eventually(String id, Duration within, Supplier<FairEndMonitor> monitor) {

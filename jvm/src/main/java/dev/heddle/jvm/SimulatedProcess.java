@@ -5,17 +5,21 @@ import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.world.Census;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
 import java.io.PrintStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
@@ -24,20 +28,26 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The threads of one incarnation of a node, or the {@linkplain SimulatedJvm#background background}. */
+/**
+ * The threads of one incarnation of a node, of a {@linkplain #startContainer container}, or of the
+ * {@linkplain SimulatedJvm#background background}.
+ */
 public final class SimulatedProcess {
     /** The virtual time within which a missing peer has to appear; see {@link #expectPeer}. */
     private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(30);
     final SimulatedJvm jvm;
     final ApplicationThreads threads;
     private final List<Resource> resources = new ArrayList<>();
+    private final List<Runnable> onKill = new ArrayList<>();
     StaticState statics;
     ClassLoader loader;
     /** The environment variables, or null if they are those of Heddle's own process. */
     private Map<String, String> environment;
+    private final Deque<Map<String, String>> stubbedEnvironments = new ArrayDeque<>();
     Thread.UncaughtExceptionHandler defaultHandler;
     /** The stream that the application has made its standard error, or null. */
     PrintStream errorStream;
+    final FutureCalls.Failures futures = new FutureCalls.Failures();
     private ExitHandler onExit;
     Consumer<UncontrolledBehavior> onRefusal;
     private Consumer<UncontrolledBehavior> onDenial = denial -> {};
@@ -49,6 +59,10 @@ public final class SimulatedProcess {
     private final Workers workers = new Workers(this, "main");
     private final Map<Object, Object> singletons = new HashMap<>();
     private Object attachment;
+
+    /** The name and the files of a container, or null. */
+    String containerName;
+    private SimulatedMachine containerMachine;
     private boolean ended;
     private long draws;
     private final long startNanos;
@@ -88,6 +102,61 @@ public final class SimulatedProcess {
     /** Returns the node, or null for the background process. */
     public Node node() {
         return node;
+    }
+
+    /**
+     * Starts another process on this node, with files of its own. It is treated as a server: it is neither preempted
+     * nor checked for leaks. It ends with the node, or by {@link #kill}.
+     *
+     * @param name a name that is unique on the node
+     */
+    public SimulatedProcess startContainer(String name) {
+        Carrier.current().dependsOnProcess();
+        long seed = jvm.port.random().nextLong();
+        SimulatedProcess container = new SimulatedProcess(jvm, node, new StaticState().restarted(() -> seed, false));
+        container.containerName = name;
+        container.containerMachine = new SimulatedMachine(jvm, node);
+        container.environment = Map.of("HOSTNAME", name);
+        container.onRefusal = onRefusal;
+        jvm.processes.add(container);
+        jvm.port.remark(new Remark(Remark.Topic.CONTAINER, name));
+        return container;
+    }
+
+    public boolean isContainer() {
+        return containerName != null;
+    }
+
+    /** Returns true for a container that has ended. */
+    boolean isKilled() {
+        return ended && isContainer();
+    }
+
+    /** Ends a container at once. Must be called by the engine, and not by a simulated thread. */
+    public void kill() {
+        ended = true;
+        jvm.abandon(process -> process == this);
+        onKill.forEach(Runnable::run);
+    }
+
+    /** Adds an action to {@link #kill}, for something that otherwise only the crash of the node would end. */
+    public void onKill(Runnable action) {
+        onKill.add(action);
+    }
+
+    /** Returns the endpoint of the work that belongs to no actor and to no thread other than the main thread. */
+    public Endpoint endpoint() {
+        return isContainer() ? endpoint("main") : node.endpoint();
+    }
+
+    /** Returns the endpoint of a thread. */
+    Endpoint endpoint(String thread) {
+        if (!isContainer()) {
+            return jvm.port.endpoint(node, node.name() + "/" + thread);
+        }
+        Endpoint endpoint = jvm.port.endpoint(node, node.name() + "/" + containerName + "/" + thread);
+        endpoint.runsInContainer();
+        return endpoint;
     }
 
     /** Returns false once the node has crashed. */
@@ -136,7 +205,7 @@ public final class SimulatedProcess {
     }
 
     public SimulatedMachine machine() {
-        return jvm.machine(node);
+        return isContainer() ? containerMachine : jvm.machine(node);
     }
 
     public ShutdownHooks shutdownHooks() {
@@ -145,7 +214,17 @@ public final class SimulatedProcess {
 
     /** Returns the environment variables, or null unless the process {@link #runsAlone}. */
     public Map<String, String> environment() {
-        return environment;
+        if (stubbedEnvironments.isEmpty()) {
+            return environment;
+        }
+        Map<String, String> variables = new TreeMap<>(stubbedEnvironments.element());
+        variables.values().removeIf(Objects::isNull);
+        return Collections.unmodifiableMap(variables);
+    }
+
+    /** Returns the modifiable stack of the maps by which tests replace the environment. A null value is unset. */
+    public Deque<Map<String, String>> stubbedEnvironments() {
+        return stubbedEnvironments;
     }
 
     public StaticState statics() {
@@ -172,7 +251,7 @@ public final class SimulatedProcess {
      * @param kind the word for such things, such as {@code threads}
      */
     public void track(String kind, Census.Item item) {
-        if (node != null && !node.isServer()) {
+        if (node != null && !node.isServer() && !isContainer()) {
             Throwable created = SimulatedJvm.outside(Throwable::new);
             jvm.world.census().add(
                     node, kind, () -> SimulatedJvm.outside(() -> Frames.origin(created, this::isApplication)), item);
@@ -362,6 +441,9 @@ public final class SimulatedProcess {
         ended = true;
         threads.clear();
         releaseResources();
+        if (isContainer()) {
+            containerMachine.reset();
+        }
     }
 
     void releaseResources() {

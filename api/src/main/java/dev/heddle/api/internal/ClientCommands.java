@@ -3,6 +3,7 @@ package dev.heddle.api.internal;
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
 import dev.heddle.api.Draws;
+import dev.heddle.api.HttpAnswer;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.internal.command.Addresses;
 import dev.heddle.api.internal.command.CommandText;
@@ -24,6 +25,7 @@ public final class ClientCommands {
     private static final String MISFIT = " (of another version)";
 
     private final List<CommandSource> sources = new ArrayList<>();
+    private final List<Class<?>> allowed = new ArrayList<>();
     private BiFunction<Draws, Client, ?> probe;
     /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
     private Commands commands;
@@ -43,6 +45,11 @@ public final class ClientCommands {
         to.stream().collect(Collectors.groupingBy(path, LinkedHashMap::new, Collectors.toList()))
                 .forEach((receiver, group) -> sources.add(
                         new CommandSource(group.stream().map(NodeSpec::name).toList(), receiver, message)));
+    }
+
+    /** Allows classes in commands, beside those that {@link CommandClasses} learns. */
+    public void allow(List<Class<?>> classes) {
+        allowed.addAll(classes);
     }
 
     /** Sets a custom {@link Commands} implementation. */
@@ -72,7 +79,9 @@ public final class ClientCommands {
         nobody = addresses.nobody();
         copies = new CommandText(List.of(), loader, addresses);
         if (!sources.isEmpty()) {
-            commands = new DrawnCommands(sources, probe, loader, addresses);
+            DrawnCommands drawn = new DrawnCommands(sources, probe, loader, addresses);
+            allowed.forEach(drawn::allow);
+            commands = drawn;
         }
     }
 
@@ -131,7 +140,8 @@ public final class ClientCommands {
      */
     public Reply reply(Object answer, boolean error, Translation translation) {
         if (translation == null) {
-            return new Reply(text(answer), KeptAnswer.of(answer, copies), error);
+            boolean rejection = answer instanceof HttpAnswer http && http.status() / 100 == 4;
+            return new Reply(text(answer), KeptAnswer.of(answer, copies), error, rejection);
         }
         Object copy;
         try {
@@ -152,7 +162,7 @@ public final class ClientCommands {
             throw misfit(ObjectText.of(answer));
         }
         String text = translation.isValue(answer) ? ObjectText.of(answer) + MISFIT : text(answer);
-        return new Reply(text, KeptAnswer.ofOtherVersion(answer), error);
+        return new Reply(text, KeptAnswer.ofOtherVersion(answer), error, false);
     }
 
     private String text(Object answer) {

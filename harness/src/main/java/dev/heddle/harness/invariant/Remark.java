@@ -29,7 +29,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         NOT_UP,
         /** No text. The application has handled a client's command. */
         HANDLED,
-        /** No text. A client got an answer that is not an error. */
+        /** No text. A client got an answer that is neither an error nor a {@linkplain Reply#rejection rejection}. */
         SERVED,
         /** The name of a fault that has acted. */
         FAULT,
@@ -39,6 +39,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         REPLACED,
         /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
         SERVER,
+        /** The name of a container, or of another server that has run on the machine of a test. */
+        CONTAINER,
         /** The name of a jar whose code has run without preemptions. */
         NOT_PREEMPTED,
         /** A data race that does not fail. */

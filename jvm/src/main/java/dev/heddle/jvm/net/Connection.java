@@ -108,10 +108,17 @@ public final class Connection {
         keepAlive = () -> Retransmission.Plan.ofKeepAlive(idleSeconds, intervalSeconds, probes);
     }
 
+    /** Makes this end give up on a silent peer after some time, as {@code TCP_USER_TIMEOUT} does; 0 for the default. */
+    public void userTimeout(int millis) {
+        retransmission.userTimeoutSeconds = (millis + 999L) / 1000;
+    }
+
     /** Returns the client's node if this connection leads to a {@linkplain Node#isService service}, or else null. */
     Node serviceClient() {
-        Node server = listeners == null ? node : peerNode;
-        return server == null || !server.isService() ? null : listeners == null ? peerNode : node;
+        boolean accepted = listeners == null;
+        Node server = accepted ? node : peerNode;
+        Node client = accepted ? peerNode : node;
+        return server != null && server.isService() ? client : null;
     }
 
     /** Returns true if a wiretap names the requests of this connection. */
@@ -149,9 +156,6 @@ public final class Connection {
         if (ends && !isExternal() && peerNode != null && !isRoutineEnd(kind)) {
             StepNotes.note(Note.Kind.EVENT, () -> describeEnd(kind));
         }
-        if (kind == Segment.Kind.RESET && serviceClient() != null && !port.faultFree()) {
-            serviceClient().loseService();
-        }
         transmit(() -> new Segment(this, kind, arrives), arrives);
     }
 
@@ -164,9 +168,9 @@ public final class Connection {
         }
     }
 
-    /** Returns true for the orderly end of a connection to a service, which explanations leave out. */
+    /** Returns true for the orderly end of a connection to a service or a container. Explanations omit it. */
     boolean isRoutineEnd(Segment.Kind kind) {
-        return kind == Segment.Kind.CLOSE && serviceClient() != null;
+        return kind == Segment.Kind.CLOSE && (serviceClient() != null || peerNode == node && isTapped());
     }
 
     private String describeEnd(Segment.Kind kind) {

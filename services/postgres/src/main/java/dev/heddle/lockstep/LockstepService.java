@@ -8,6 +8,7 @@ import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.net.Connection;
 import dev.heddle.jvm.net.WaitQueue;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -74,8 +75,8 @@ public final class LockstepService {
             freePort.run();
             awaitingEnd.signal();
             if (!stopping) {
-                throw HookError.wrong("the real server " + host.owner().name(),
-                        "has ended by itself: " + RealWorld.call(tree::lastOutput));
+                throw HookError.wrong("the server " + host.owner().name(),
+                        "exited unexpectedly: " + RealWorld.call(tree::lastOutput));
             }
         }
     }
@@ -122,25 +123,34 @@ public final class LockstepService {
         }
 
         void takeTurn() {
-            if (process.hasEnded() || submitted) {
-                return;
+            if (!process.hasEnded() && !submitted) {
+                RealWorld.call(this::run).ifPresentOrElse(this::giveUp, this::afterTurn);
             }
+            LockstepService.this.reschedule();
+        }
+
+        private Optional<RunawayException> run() throws IOException {
             try {
-                RealWorld.run(() -> process.run(nowMicros(host)));
+                process.run(nowMicros(host));
+                return Optional.empty();
             } catch (RunawayException e) {
-                kill();
-                refuse(work() + ", and " + e.getMessage(),
-                        "let the request end by itself, because no virtual time passes"
-                                + " while a server computes; if it only needs more time, set -D" + Watchdog.PROPERTY
-                                + "=60s");
-                return;
+                return Optional.of(e);
             }
+        }
+
+        private void giveUp(RunawayException runaway) {
+            kill();
+            refuse(work() + ", and " + runaway.getMessage(), "let the request end by itself, because no virtual time"
+                    + " passes while a server computes; if it only needs more time, set -D" + Watchdog.PROPERTY
+                    + "=60s");
+        }
+
+        private void afterTurn() {
             process.refusal().ifPresent(attempt -> refuse(work() + ", which " + attempt,
                     "send the data through the client's connection; see docs/safety.md"));
             if (relay != null) {
                 relay.forwardReply();
             }
-            LockstepService.this.reschedule();
         }
 
         private String work() {
@@ -167,7 +177,7 @@ public final class LockstepService {
 
         void forwardRequest() {
             byte[] request = connection.takeBytes();
-            if (!connection.isOver() && (tree.hasEnded() || !protocol.admits() || steps == null && !connect())) {
+            if (!connection.isOver() && (tree.hasEnded() || !protocol.tryAdmit() || steps == null && !connect())) {
                 connection.close();
             }
             if (steps == null) {
@@ -200,9 +210,6 @@ public final class LockstepService {
             byte[] reply = steps.process.client().take();
             steps.process.configure(connection);
             connection.writeAll(reply, protocol.replied(steps.process, reply));
-            if (stopping) {
-                connection.peerNode().loseService();
-            }
             if (steps.process.hasEnded()) {
                 connection.close();
             }

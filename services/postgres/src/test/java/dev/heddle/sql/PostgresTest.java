@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
+import dev.heddle.api.Fault;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.api.postgres.Postgres;
@@ -64,12 +65,14 @@ class PostgresTest {
 
     @Test
     void theOwnerNeedsHerPassword() {
-        passes(() -> running(Postgres.at(URL).user("ann", "it's secret").sql("CREATE USER bob PASSWORD 'scram'"), connection -> {
-            assertEquals("[[ann, shop]]", run(connection, "SELECT current_user, current_database()"));
-            assertEquals("28P01",
-                    assertThrows(SQLException.class, () -> DriverManager.getConnection(URL, "ann", "x")).getSQLState());
-            DriverManager.getConnection(URL, "bob", "scram").close();
-        }));
+        passes(() -> running(Postgres.at(URL).user("ann", "it's secret").sql("CREATE USER bob PASSWORD 'scram'"),
+                connection -> {
+                    assertEquals("[[ann, shop]]", run(connection, "SELECT current_user, current_database()"));
+                    assertEquals("28P01",
+                            assertThrows(SQLException.class, () -> DriverManager.getConnection(URL, "ann", "x"))
+                                    .getSQLState());
+                    DriverManager.getConnection(URL, "bob", "scram").close();
+                }));
     }
 
     @Test
@@ -116,7 +119,8 @@ class PostgresTest {
         passes(() -> {
             var database = Postgres.at(URL);
             return running(database, connection -> {}).always("typed", s -> database.rows(
-                    "SELECT 1, 2::int8, 1.50, true, NULL, '2026-01-02 05:00+02'::timestamptz, ARRAY[1, 2], '{}'::jsonb").get(0)
+                    "SELECT 1, 2::int8, 1.50, true, NULL, '2026-01-02 05:00+02'::timestamptz, ARRAY[1, 2], '{}'::jsonb")
+                    .get(0)
                     .equals(Arrays.asList(1, 2L, new BigDecimal("1.50"), true, null,
                             OffsetDateTime.parse("2026-01-02T03:00Z"), List.of(1, 2), "{}")));
         });
@@ -127,7 +131,8 @@ class PostgresTest {
         passes(() -> {
             var database = Postgres.at(URL);
             return running(database, connection -> {
-                for (String sql : List.of("CREATE TABLE t (n int)", "BEGIN", "INSERT INTO t VALUES (1)", "LOCK t", "ROLLBACK")) {
+                for (String sql : List.of("CREATE TABLE t (n int)", "BEGIN", "INSERT INTO t VALUES (1)", "LOCK t",
+                        "ROLLBACK")) {
                     run(connection, sql);
                 }
                 assertEquals("[[1]]", run(connection, "SELECT count(*) FROM pg_stat_activity WHERE datname = 'shop'"));
@@ -139,7 +144,8 @@ class PostgresTest {
     void aPropertySeesTheClockThroughAView() {
         fails("fresh violated", () -> {
             var database = Postgres.at(URL).sql("CREATE VIEW late AS SELECT WHERE now() > '2026-01-01 00:00:30Z'");
-            return running(database, connection -> Thread.sleep(40_000)).always("fresh", s -> database.rows("TABLE late").isEmpty());
+            return running(database, connection -> Thread.sleep(40_000)).always("fresh",
+                    s -> database.rows("TABLE late").isEmpty());
         });
     }
 
@@ -157,7 +163,8 @@ class PostgresTest {
             var database = Postgres.at(URL);
             return running(database, connection -> {}).always("empty", s -> s.of(database).isEmpty());
         });
-        String file = Pattern.compile("[\\w./-]+/\\w+\\.schedule").matcher(message).results().findFirst().orElseThrow().group();
+        String file = Pattern.compile("[\\w./-]+/\\w+\\.schedule").matcher(message).results().findFirst().orElseThrow()
+                .group();
         assertTrue(Files.readString(Path.of(file)).contains("servers: postgresql-" + PostgresServer.majorVersion()));
     }
 
@@ -165,13 +172,15 @@ class PostgresTest {
     void aPropertyCannotWrite() {
         fails("read-only transaction", () -> {
             var database = Postgres.at(URL);
-            return running(database, connection -> {}).always("writes", s -> database.rows("CREATE TABLE t ()").isEmpty());
+            return running(database, connection -> {}).always("writes",
+                    s -> database.rows("CREATE TABLE t ()").isEmpty());
         });
     }
 
     @Test
     void sqlCannotStartAProgram() {
-        fails("which starts a program", () -> running(Postgres.at(URL), one -> run(one, "COPY (SELECT) TO PROGRAM 'true'")));
+        fails("which starts a program",
+                () -> running(Postgres.at(URL), one -> run(one, "COPY (SELECT) TO PROGRAM 'true'")));
     }
 
     @Test
@@ -182,7 +191,67 @@ class PostgresTest {
     @Test
     void sqlCannotReachAnotherServer() {
         fails("which connects to another server", () -> running(Postgres.at(URL),
-                one -> run(one, "CREATE EXTENSION dblink; SELECT dblink_connect('hostaddr=127.0.0.1')")));
+                one -> run(one, "CREATE EXTENSION dblink; SELECT dblink_connect('host=localhost')")));
+    }
+
+    @Test
+    void sqlCannotCreateATablespace() {
+        fails("which writes a file", () -> running(Postgres.at(URL), one -> run(one, "CREATE TABLESPACE t LOCATION '/absent'")));
+    }
+
+    @Test
+    void theRandomDeviceIsVirtual() {
+        passes(() -> running(Postgres.at(URL),
+                one -> assertEquals("[[1024]]", run(one, "SELECT length(lo_get(lo_import('/dev/urandom')))"))));
+    }
+
+    @Test
+    void aPropertyNeedsNoFreeConnection() {
+        fails("few-sessions violated", () -> {
+            var database = Postgres.at(URL).setting("max_connections", "4");
+            return running(database, connection -> {
+                for (int i = 0; i < 3; i++) {
+                    DriverManager.getConnection(URL, "ann", "");
+                }
+            }).always("few-sessions", s -> database.rows("SELECT FROM pg_stat_activity WHERE usename = 'ann'").size() < 4);
+        });
+    }
+
+    @Test
+    void aPropertyWhoseColumnIsRenamedIsNoPass() {
+        fails("column \"n\" does not exist", () -> {
+            var database = Postgres.at(URL).sql("CREATE TABLE t (n int)");
+            return running(database, connection -> {
+                run(connection, "ALTER TABLE t RENAME n TO m");
+                Thread.sleep(60_000);
+            }).always("empty", s -> database.rows("SELECT n FROM t").isEmpty());
+        });
+    }
+
+    @Test
+    void anErrorLateInAQueryHasItsStatement() {
+        fails("rejects \"SELECT 1; SELECT 1/0\"", () -> running(Postgres.at(URL), connection -> {
+            Thread.sleep(2000);
+            run(DriverManager.getConnection(URL + "?preferQueryMode=simple", "ann", ""), "SELECT 1; SELECT 1/0");
+        }));
+    }
+
+    @Test
+    void aMainMethodThatLosesItsConnectionStartsAgain() {
+        Heddle.settings().seed(1).executions(10).check(() -> Scenario.processes(1, () -> {
+            try (Connection connection = DriverManager.getConnection(URL + "?socketTimeout=2", "ann", "")) {
+                while (true) {
+                    run(connection, "SELECT pg_sleep(1)");
+                }
+            }
+        }).uses(Postgres.at(URL)).runsFor(Duration.ofSeconds(20))
+                .tolerates(Fault.PARTITION, Fault.SLOW_SERVICE, Fault.SERVICE, Fault.TOO_MANY_CONNECTIONS));
+    }
+
+    @Test
+    void anEndlessReplyIsNamed() {
+        fails("sent 128 MiB", () -> running(Postgres.at(URL),
+                one -> run(one, "SELECT repeat('x', 100000), generate_series(1, 2000000000)")));
     }
 
     @Test
@@ -192,12 +261,13 @@ class PostgresTest {
 
     @Test
     void aFailedScriptIsNamedWithItsLine() {
-        fails("script 1 of the database shop has failed: line 2: ERROR",
+        fails("script 1 of the database shop failed: line 2: ERROR",
                 () -> running(Postgres.at(URL).sql("SELECT;\nCREATE TABEL t ();"), connection -> {}));
     }
 
     @Test
     void anInvalidSettingIsNamed() {
-        fails("unrecognized configuration parameter \"typo\"", () -> running(Postgres.at(URL).setting("typo", "1"), one -> {}));
+        fails("unrecognized configuration parameter \"typo\"",
+                () -> running(Postgres.at(URL).setting("typo", "1"), one -> {}));
     }
 }

@@ -12,6 +12,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
+import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.Quantity;
@@ -26,6 +27,7 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.StaticState;
+import dev.heddle.system.container.LocalServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +87,7 @@ final class TestSystem implements TargetSystem {
         plugin.accept(process, program);
         process.onRefusal(progress::refused);
         process.onDenial(progress::denied);
+        process.onExit(this::exits);
         process.onCatch(world.log().notes().areWanted() ? this::noteFailure : null);
         thrown.clear();
         jvm.becomesConcurrent();
@@ -95,6 +98,7 @@ final class TestSystem implements TargetSystem {
     private void runTests() {
         main = Thread.currentThread();
         try {
+            LocalServer.offerConfigured(process);
             program.run();
         } catch (ProcessEnded | HookError known) {
             throw known;
@@ -110,6 +114,14 @@ final class TestSystem implements TargetSystem {
         if (progress != null && !waitOfTest) {
             progress.createdWork();
         }
+    }
+
+    /** Fails the running test instead of ending the process, so that the other tests still run. */
+    private void exits(int status, boolean orderly) {
+        FailedExit exit = new FailedExit(status, orderly);
+        progress.exits(exit);
+        noteFailure(exit);
+        throw exit;
     }
 
     private void raced(DataRace race) {

@@ -35,8 +35,14 @@ class EarnedPassTest {
             exitsInAFuture            | 2 | the start of app called System.exit(3)
             printsItsError            | 2 | no space
             lingers                   | 2 | it logged "cannot bind" without a fault
+            failsInAFuture            | 2 | no key in a future that nobody read
+            failsInAnExecutor         | 2 | no key in a future that nobody read
+            handlesAFailedFuture      | 0 | no violation
+            handlesAFailedTask        | 0 | no violation
             oneOfTwoFails             | 2 | worker did not come up
             servesOnlyErrors          | 2 | the application served no client
+            findsNoPage               | 2 | the application served no client
+            findsSomePages            | 0 | no violation
             acceptsButNeverAnswers    | 2 | the application handled none of
             exitsAfterItsWork         | 0 | no violation
             oneOfTwoHangs             | 2 | hung did not come up
@@ -45,6 +51,7 @@ class EarnedPassTest {
             servesDespiteAMissingPeer | 0 | no violation
             isReadyDespiteAnError     | 0 | no violation
             batchJob                  | 0 | not covered: the work of app, which ended without an error
+            printsItsUsage            | 0 | may have given up early: no client and no property has checked its result
             startsTheSecondTime       | 0 | no violation
             """)
     void theApplicationMustComeUp(String scenario, int exit, String words) {
@@ -71,6 +78,8 @@ class EarnedPassTest {
             changedLater          |  0 | no violation
             changedWithoutCopy    |  2 | which the application has changed since and cannot be copied
             wrongClass            |  2 | polite never saw an answer of the class Tills.Refusal
+            guardedWrongClass     |  2 | polite never saw an actor of the class Tills.Refusal
+            guardedInTheEnd       |  2 | polite never saw an actor of the class Tills.Refusal
             absence               |  0 | no violation
             absenceWithoutAnswers |  2 | no-refusal never saw an answer
             unhandled             |  2 | the application handled none of
@@ -85,6 +94,12 @@ class EarnedPassTest {
             """)
     void propertiesSeeTheRealAnswersAndMustBeDecided(String scenario, int exit, String words) {
         expect("Tills#" + scenario, "--executions 20", exit, words);
+    }
+
+    @Test
+    void aCommandWhoseHandlerThrowsIsNotHandled() {
+        expect("Tills#alwaysThrows", "--executions 5 --skip-invariant no-uncaught-exception", ExitCode.USAGE,
+                "the application handled none of");
     }
 
     @Test
