@@ -78,6 +78,7 @@ public record FuzzResult(
         } else {
             campaign.tally().extent().texts(Remark.Topic.REFUSED)
                     .forEach(refusal -> lines.add("refused: the application " + refusal));
+            lines.addAll(caveats().ofFind());
         }
         campaign.tally().extent().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));

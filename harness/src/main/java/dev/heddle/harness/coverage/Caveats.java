@@ -24,8 +24,10 @@ public record Caveats(Set<Remark> remarks) {
     }
 
     private List<String> notCovered(int named) {
+        List<String> replaced =
+                Stream.of(Topic.SUBSTITUTED, Topic.REPLACED).flatMap(topic -> topic.textsIn(remarks).stream()).toList();
         List<String> outside = Stream.of(
-                clause("Heddle replaced %s", Topic.REPLACED.textsIn(remarks), named),
+                clause("Heddle replaced %s", replaced, named),
                 clause("Heddle refused when the application %s", Topic.REFUSED.textsIn(remarks), Integer.MAX_VALUE))
                 .filter(clause -> !clause.isEmpty()).toList();
         List<String> unseen = new ArrayList<>(Topic.SOUGHT.textsIn(remarks));
@@ -39,6 +41,12 @@ public record Caveats(Set<Remark> remarks) {
     private static String clause(String form, List<String> items, int named) {
         return items.isEmpty() ? "" : form.formatted(items.stream().limit(named).collect(Collectors.joining(", "))
                 + (items.size() > named ? " and " + (items.size() - named) + " more" : ""));
+    }
+
+    /** Returns the lines that accompany a find, because the real system may not have it. */
+    public List<String> ofFind() {
+        return Topic.SUBSTITUTED.textsIn(remarks).stream()
+                .map(server -> "note: Heddle replaced " + server + "; the real server may behave differently").toList();
     }
 
     /** Returns the data races that were not failures. */

@@ -37,6 +37,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         REFUSED,
         /** A plugin of the application that Heddle has replaced. */
         REPLACED,
+        /** A container's image that another version or distribution has replaced. That can also cause a failure. */
+        SUBSTITUTED,
         /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
         SERVER,
         /** The name of a container, or of another server that has run on the machine of a test. */

@@ -68,7 +68,7 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
             return CaseResult.failed(
                     List.of(violated.violation().headline(), "  when " + file + " is replayed" + how),
                     result.story(target).body(),
-                    CaseResult.replaying(command));
+                    CaseResult.replaying(command)).with(result.caveats().ofFind());
         } else if (result.outcome() instanceof Outcome.Rejected rejected) {
             return CaseResult.rejected(rejected.uncontrolled(), file.toString(), command);
         } else if (result.outcome() instanceof Outcome.Faulty faulty) {

@@ -44,7 +44,8 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
         if (result.exit() == ExitCode.USAGE) {
             throw result.mistakes().get(0);
         }
-        return result.primary().map(find -> failure(find, target)).orElseGet(() -> success(result, page));
+        return result.primary().map(find -> failure(find, target).with(result.caveats().ofFind()))
+                .orElseGet(() -> success(result, page));
     }
 
     private static CaseResult success(FuzzResult result, Path page) {

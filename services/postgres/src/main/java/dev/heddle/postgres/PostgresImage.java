@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The PostgreSQL of this machine, in place of the official Docker image or of a server at a fixed address. */
 final class PostgresImage implements ContainerImage, LocalServer {
@@ -39,6 +40,9 @@ final class PostgresImage implements ContainerImage, LocalServer {
         Map<String, String> settings = settings(container);
         if (environment.containsKey("TZ")) {
             settings.putIfAbsent("timezone", environment.get("TZ"));
+        }
+        if (container.image().isFrom("timescale/timescaledb")) {
+            settings.putIfAbsent("shared_preload_libraries", "timescaledb");
         }
         int port = Integer.parseInt(settings.getOrDefault("port", environment.getOrDefault("PGPORT", "5432")));
         boot(container.process(), container.hostPort(port), new DatabaseSetup(
@@ -104,6 +108,8 @@ final class PostgresImage implements ContainerImage, LocalServer {
     /** Returns the scripts that the image would run, in the order of their names. The server sees no other files. */
     private static List<String> scripts(SimulatedContainer container) {
         List<String> scripts = new ArrayList<>();
+        Stream.of("postgis/postgis", "timescale/timescaledb").filter(container.image()::isFrom)
+                .forEach(image -> scripts.add("CREATE EXTENSION " + image.substring(image.indexOf('/') + 1)));
         container.spec().files().forEach((path, bytes) -> {
             if (path.matches(SCRIPTS + "[^/]+\\.sql")) {
                 scripts.add(new String(bytes, StandardCharsets.UTF_8));

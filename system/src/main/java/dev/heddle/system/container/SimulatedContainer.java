@@ -73,7 +73,7 @@ public final class SimulatedContainer {
         return process;
     }
 
-    /** Returns the host's port for a port of the container. A port that is not published gets one that nobody knows. */
+    /** Returns the host's port for a port of the container. A port that is not published gets an unused one. */
     public int hostPort(int port) {
         return spec.ports().containsKey(port) ? spec.ports().get(port) : process.jvm().tcp().freePort();
     }
@@ -84,7 +84,7 @@ public final class SimulatedContainer {
      * @param server the product and its version
      */
     public void runsInstead(String server) {
-        process.jvm().port().remark(new Remark(Remark.Topic.IMITATED, "the image " + image + " with " + server));
+        process.jvm().port().remark(new Remark(Remark.Topic.SUBSTITUTED, "the image " + image + " with " + server));
     }
 
     /**

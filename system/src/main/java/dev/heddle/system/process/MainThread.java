@@ -11,6 +11,7 @@ import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
@@ -151,7 +152,7 @@ final class MainThread {
 
     /**
      * Called when the application calls {@link System#exit}. After a fault, an error status is a way to recover. Before
-     * one, it is a failed start or a violation.
+     * one, it is a failed start or a violation, except for a {@linkplain #crashesOnce single crash}.
      */
     void exits(int status, boolean orderly) {
         FailedExit exit = new FailedExit(status, orderly);
@@ -160,6 +161,10 @@ final class MainThread {
         }
         host.health.ended();
         if (status == 0 || !port.faultFree() && !isFirstStart()) {
+            return;
+        } else if (!orderly && crashesOnce()) {
+            port.remark(new Remark(Remark.Topic.SOUGHT,
+                    "why " + node.name() + " " + exit.getMessage() + ", which counted as a crash"));
             return;
         } else if (!host.health.hasServed()) {
             rejectIfRefused(exit.getMessage(), null);
@@ -170,6 +175,11 @@ final class MainThread {
         if (port.faultFree()) {
             port.failed(new Failure(node.index(), node.name(), exit));
         }
+    }
+
+    /** Returns true if a halt now is the node's first crash, and a property checks that the application recovers. */
+    private boolean crashesOnce() {
+        return node.incarnation() == 1 && scenario.invariants.stream().anyMatch(property -> property.within() != null);
     }
 
     /** Ends a failed start as rejected if a call has been refused, because the application may have needed it. */

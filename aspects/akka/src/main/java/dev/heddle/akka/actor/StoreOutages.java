@@ -16,8 +16,9 @@ final class StoreOutages {
     private static final Set<String> TYPED_WRAPPERS = Set.of("JournalFailureException", "DurableStateStoreException");
     private static final Set<String> TIMEOUTS = Set.of("RecoveryTimedOut", "R2dbcTimeoutException");
     /** The SQLSTATEs of a conflict with another transaction, and of the timeouts of locks, statements and sessions. */
-    private static final Pattern OUTAGE_STATES = Pattern.compile("40001|40P01|HYT00|55P03|57014|25P0[34]|57P05");
+    private static final Pattern OUTAGE_STATES = Pattern.compile("40001|HYT00|55P03|57014|25P0[34]|57P05");
     private static final String DUPLICATE_KEY = "23505";
+    private static final String DEADLOCK = "40P01";
 
     private StoreOutages() {}
 
@@ -37,6 +38,10 @@ final class StoreOutages {
             // A write may commit after it has timed out and its actor has recovered.
             remarks.accept(new Remark(Remark.Topic.SOUGHT,
                     "a duplicate key in a journal or store was blamed on a fault (two writers would also cause it)"));
+            return true;
+        } else if (SqlErrors.meansFull(failure) || SqlErrors.hasState(failure, DEADLOCK::equals)) {
+            remarks.accept(new Remark(Remark.Topic.SOUGHT,
+                    "a deadlock or too many connections in a journal or store were blamed on a fault"));
             return true;
         } else if (SqlErrors.hasState(failure, Objects::isNull)) {
             // A pool gives no state if it has closed the connection.

@@ -42,8 +42,7 @@ class MigrationsTest {
             @Override
             public void handle(Event event, Context context) {
                 if (event == Event.AFTER_EACH_MIGRATE && new File("crashed-once").mkdir()) {
-                    // Without a fault, any other status would be a violation.
-                    Runtime.getRuntime().halt(0);
+                    Runtime.getRuntime().halt(9);
                 }
             }
         }).load().migrate();

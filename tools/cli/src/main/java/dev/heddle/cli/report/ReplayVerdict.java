@@ -146,6 +146,9 @@ public record ReplayVerdict(
         }
         lines.addAll(skippedLines());
         story.lines().stream().skip(1).forEach(lines::add);
+        if (result.outcome() instanceof Outcome.Violated) {
+            lines.addAll(result.caveats().ofFind());
+        }
         return lines;
     }
 
