@@ -52,7 +52,8 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         return result.status() != TestStatus.PASSED ? result : new CaseResult(TestStatus.SKIPPED,
                 "shows no violation, but no longer replays exactly: " + where,
                 List.of(expected, "  This is normal after the bug was fixed. If messages have changed, record the"
-                        + " schedule again by fuzzing with the bug, or remove the file.")).with(lenient.otherServers());
+                        + " schedule again by fuzzing with the bug, or remove the file."))
+                .with(lenient.otherServers());
     }
 
     private Replay.Result replay(boolean lenient) {

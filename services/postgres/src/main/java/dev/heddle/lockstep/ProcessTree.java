@@ -111,7 +111,8 @@ public final class ProcessTree implements AutoCloseable {
     }
 
     private LockstepProcess nextInBackground() {
-        return processes.values().stream().filter(process -> process.runnable && process.client == null).findFirst().orElse(null);
+        return processes.values().stream().filter(process -> process.runnable && process.client == null).findFirst()
+                .orElse(null);
     }
 
     /**

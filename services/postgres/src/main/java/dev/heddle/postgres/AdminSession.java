@@ -36,7 +36,8 @@ final class AdminSession {
         this.database = database;
         backend.client().send(WireMessage.encode(WireMessage.STARTUP,
                 PROTOCOL_3
-                        + String.join("\0", "user", Postmaster.ADMIN, "database", database, "replication", asReplica ? "database" : "off", "options", OPTIONS, "\0")));
+                        + String.join("\0", "user", Postmaster.ADMIN, "database", database, "replication",
+                                asReplica ? "database" : "off", "options", OPTIONS, "\0")));
     }
 
     boolean isUsable() {

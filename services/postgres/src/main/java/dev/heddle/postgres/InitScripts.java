@@ -80,7 +80,8 @@ final class InitScripts {
             for (boolean ended = false; !ended; serve()) {
                 ended = psql.waitFor(1, TimeUnit.MILLISECONDS);
                 if (nowMicros > endMicros) {
-                    throw HookError.wrong(name, "still sleeps after " + MAX_SLEEP_MINUTES + " minutes; remove that wait");
+                    throw HookError.wrong(name,
+                            "still sleeps after " + MAX_SLEEP_MINUTES + " minutes; remove that wait");
                 }
             }
             if (psql.exitValue() != 0) {

@@ -102,7 +102,8 @@ public final class PostgresServer {
     /** Returns the reader for properties. Ends the evaluation of the calling property if the server is down. */
     public CommittedRows reader() {
         if (service == null || !service.isServing()) {
-            throw new ReadStates.NodeDownException(List.of(host == null ? PRODUCT : host.owner().name()), "PostgreSQL is not running");
+            throw new ReadStates.NodeDownException(List.of(host == null ? PRODUCT : host.owner().name()),
+                    "PostgreSQL is not running");
         }
         return reader;
     }

@@ -35,7 +35,9 @@ public record PostgresUrl(String host, int port, DatabaseSetup setup) {
     private static String part(Matcher parts, String name, String otherwise) {
         Stream<String> parameters = Stream.of(Objects.toString(parts.group("query"), "").split("&"))
                 .filter(pair -> pair.startsWith(name + "=")).map(pair -> pair.substring(name.length() + 1));
-        return Stream.concat(Stream.ofNullable(parts.group(name)).map(literal -> literal.replace("+", "%2B")), parameters).filter(value -> !value.isEmpty())
+        return Stream
+                .concat(Stream.ofNullable(parts.group(name)).map(literal -> literal.replace("+", "%2B")), parameters)
+                .filter(value -> !value.isEmpty())
                 .map(value -> URLDecoder.decode(value, StandardCharsets.UTF_8)).findFirst().orElse(otherwise);
     }
 }

@@ -70,7 +70,8 @@ final class SqlNotes {
             case 'D' -> running.ifPresent(statement -> addRow(statement, message));
             case 'C', 'I', 's' -> running.ifPresent(statement -> completed(statement, message.string()));
             case 'E' -> failed(running.or(() -> first(requests.unparsed))
-                    .or(() -> Optional.ofNullable(last).filter(statement -> statement.batch() == batch)), message.error());
+                    .or(() -> Optional.ofNullable(last).filter(statement -> statement.batch() == batch)),
+                    message.error());
             case 'Z' -> {
                 inTransaction = message.body().get() == 'T';
                 requests.finish(batch++);

@@ -196,7 +196,8 @@ class PostgresTest {
 
     @Test
     void sqlCannotCreateATablespace() {
-        fails("which writes a file", () -> running(Postgres.at(URL), one -> run(one, "CREATE TABLESPACE t LOCATION '/absent'")));
+        fails("which writes a file",
+                () -> running(Postgres.at(URL), one -> run(one, "CREATE TABLESPACE t LOCATION '/absent'")));
     }
 
     @Test
@@ -213,7 +214,8 @@ class PostgresTest {
                 for (int i = 0; i < 3; i++) {
                     DriverManager.getConnection(URL, "ann", "");
                 }
-            }).always("few-sessions", s -> database.rows("SELECT FROM pg_stat_activity WHERE usename = 'ann'").size() < 4);
+            }).always("few-sessions",
+                    s -> database.rows("SELECT FROM pg_stat_activity WHERE usename = 'ann'").size() < 4);
         });
     }
 
