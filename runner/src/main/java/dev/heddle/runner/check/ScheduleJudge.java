@@ -52,7 +52,8 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         return result.status() != TestStatus.PASSED ? result : new CaseResult(TestStatus.SKIPPED,
                 "shows no violation, but no longer replays exactly: " + where,
                 List.of(expected, "  This is normal after the bug was fixed. If messages have changed, record the"
-                        + " schedule again by fuzzing with the bug, or remove the file.")).with(lenient.otherServers());
+                        + " schedule again by fuzzing with the bug, or remove the file."))
+                .with(lenient.otherServers());
     }
 
     private Replay.Result replay(boolean lenient) {
@@ -68,7 +69,7 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
             return CaseResult.failed(
                     List.of(violated.violation().headline(), "  when " + file + " is replayed" + how),
                     result.story(target).body(),
-                    CaseResult.replaying(command));
+                    CaseResult.replaying(command)).with(result.caveats().ofFind());
         } else if (result.outcome() instanceof Outcome.Rejected rejected) {
             return CaseResult.rejected(rejected.uncontrolled(), file.toString(), command);
         } else if (result.outcome() instanceof Outcome.Faulty faulty) {
