@@ -64,7 +64,7 @@ class NotingTest {
 
     @Test
     void namesTheServerWithoutWhichAStartFails() throws IOException {
-        assertTells("(?s)connected to localhost:5432.*H2Database", "database", Losses::database, "at 5s end\n");
+        assertTells("(?s)connected to localhost:5432.*Postgres", "database", Losses::database, "at 5s end\n");
     }
 
     private void assertTells(String fact, String method, ScenarioSupplier scenario, String events) throws IOException {
