@@ -10,7 +10,8 @@ import java.time.Instant;
 public aspect JdbcCalls {
 
     @Advises(value = "org.h2.Driver", method = "connect")
-    Connection around(String url) throws SQLException : execution(Connection org.h2.Drive*.connect(..)) && args(url, *) {
+    Connection around(String url) throws SQLException :
+            execution(Connection org.h2.Drive*.connect(..)) && args(url, *) {
         return ServiceCalls.hasDatabase(url) ? ServiceCalls.connect(url) : proceed(url);
     }
 
