@@ -195,6 +195,11 @@ public final class SimulatedJvm {
         });
     }
 
+    /** Ends the run with an error after the current step. Unlike with {@link #fail}, no waiting code can catch it. */
+    public void failAfterStep(HookError error) {
+        world.threads().fail(error);
+    }
+
     /** Runs one piece of deferred work. Returns false if there is none. */
     boolean runNextDeferred() {
         Runnable work = backlog.poll();

@@ -31,6 +31,8 @@ class TestcontainersTest {
         "add postgres=jdbc:postgresql://localhost:5432/DATABASE to heddle.properties",
     };
 
+    private final ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true);
+
     @TempDir
     private Path out;
 
@@ -56,13 +58,19 @@ class TestcontainersTest {
         heddle(0, "fuzz " + CrashingShop.class.getName() + "#scenario --executions 3", VERSION_2);
     }
 
+    @Test
+    void aMissingServerIsNoFailureOfATest() throws Exception {
+        builder.environment().put("HEDDLE_POSTGRES", out.toString());
+        assertSays(heddle(2, "test Mistaken --executions 1", VERSION_2), "HEDDLE_POSTGRES");
+    }
+
     private String heddle(int exitCode, String arguments, String jars) throws Exception {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1", "-jar", "../../tools/cli/target/heddle.jar"));
         command.addAll(List.of(arguments.split(" ")));
         command.addAll(List.of("--seed", "1", "--jobs", "1", "--out", out.toString(), "--classpath",
                 String.join(File.pathSeparator, "target/classes", "target/lib/*", jars)));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process process = builder.command(command).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(exitCode, process.waitFor(), output);
         return output;

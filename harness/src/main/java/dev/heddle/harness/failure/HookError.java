@@ -13,6 +13,8 @@ import dev.heddle.harness.secret.Secrets;
 public final class HookError extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
 
+    private boolean fatal;
+
     private HookError(String message, Throwable cause) {
         super(Secrets.mask(message));
         initCause(cause);
@@ -36,6 +38,16 @@ public final class HookError extends VirtualMachineError {
     /** Returns the error for a hook that returned an invalid result instead of throwing. */
     public static HookError wrong(String hook, String did) {
         return new HookError(hook + " " + did, null);
+    }
+
+    /** Marks an error that ends a whole run of existing tests instead of rejecting one test. Returns this error. */
+    public HookError fatal() {
+        fatal = true;
+        return this;
+    }
+
+    public boolean isFatal() {
+        return fatal;
     }
 
     private static String located(Throwable thrown) {

@@ -101,7 +101,8 @@ final class ClassRun {
 
     private void giveUp(TestExecutor executor, Throwable cause) {
         broken = cause;
-        if (cause instanceof UsageException usage && files.options().plan().executions() == 0) {
+        if (cause instanceof UsageException usage && (files.options().plan().executions() == 0
+                || usage.getCause() instanceof HookError error && error.isFatal())) {
             throw usage;
         }
         executor.reload();

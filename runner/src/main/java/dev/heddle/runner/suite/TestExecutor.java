@@ -205,6 +205,9 @@ final class TestExecutor implements AutoCloseable {
         } catch (HookError refusal) {
             abandon(own, progress -> progress.abandoned(
                     new UncontrolledBehavior(refusal.getMessage(), "run this test on the plain runtime", refusal)));
+            if (refusal.isFatal()) {
+                throw new UsageException(refusal.getMessage(), refusal);
+            }
         } catch (CancellationException cancelled) {
             abandon(own, progress -> progress.ended(false));
         }

@@ -71,7 +71,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
             server.boot(ServiceProcess.inContainer(container, port));
         } catch (HookError error) {
             // A driver or a test framework would catch the error, and report it as a failure of the test.
-            container.jvm().fail(error);
+            container.jvm().failAfterStep(error.fatal());
             throw error;
         }
         container.onKill(server::kill);

@@ -24,10 +24,10 @@ public interface LocalServer {
             String subject = "the setting postgres in " + ProjectSettings.RESOURCE;
             try {
                 ((LocalServer) KnownImage.POSTGRES.load(tests.jvm()).orElseThrow(
-                        () -> HookError.wrong(subject, "needs a missing module; " + KnownImage.POSTGRES.howToAdd())))
+                        () -> new IllegalArgumentException("a module is missing; " + KnownImage.POSTGRES.howToAdd())))
                         .offerTo(tests, owner.settings().postgres());
             } catch (IllegalArgumentException e) {
-                throw HookError.wrong(subject, "cannot be used: " + e.getMessage());
+                throw HookError.wrong(subject, "cannot be used: " + e.getMessage()).fatal();
             }
         }
     }
