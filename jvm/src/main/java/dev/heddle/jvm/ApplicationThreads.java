@@ -28,6 +28,10 @@ final class ApplicationThreads {
 
     /** Registers a new thread. The real thread starts only when the engine chooses it. */
     void start(Thread real) {
+        // From JDK 19 on, a thread that inherits no thread-locals gets the real system loader, which is Heddle's.
+        if (real.getContextClassLoader() == SimulatedJvm.outside(ClassLoader::getSystemClassLoader)) {
+            real.setContextClassLoader(process.loader);
+        }
         SimulatedThread thread = register(real);
         String label = thread.name.isEmpty() ? "thread" : StableText.of(thread.name).replaceAll("\\s", "_");
         thread.owner(process.endpoint(label));

@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.CallEffect;
+import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.Variable;
@@ -49,7 +50,7 @@ public final class Instructions {
             thread.process.jvm.locks.enter(thread, lock);
             IdentityHashes.beforeLocking(lock);
         } else if (carrier.jvm.locks.holder(lock) != null) {
-            throw new LockedStateException(carrier.jvm.locks.holder(lock));
+            throw new LockedStateException(carrier.jvm.locks.holder(lock).owner());
         }
     }
 

@@ -61,7 +61,7 @@ public final class SimulatedProcess {
     private Object attachment;
 
     /** The name and the files of a container, or null. */
-    String containerName;
+    private String containerName;
     private SimulatedMachine containerMachine;
     private boolean ended;
     private long draws;
@@ -121,6 +121,11 @@ public final class SimulatedProcess {
         jvm.processes.add(container);
         jvm.port.remark(new Remark(Remark.Topic.CONTAINER, name));
         return container;
+    }
+
+    /** Returns the name of a container, or null for any other process. */
+    public String containerName() {
+        return containerName;
     }
 
     public boolean isContainer() {

@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import java.time.Duration;
@@ -109,7 +110,7 @@ public final class WaitCalls {
         if (carrier != null && carrier.running == null) {
             SimulatedThread holder = SimulatedThread.on(RealThread.ownerOf(lock));
             if (holder != null && holder.carrier != carrier && holder.process.jvm == carrier.jvm) {
-                throw new LockedStateException(holder);
+                throw new LockedStateException(holder.owner());
             }
         }
     }

@@ -5,7 +5,7 @@ import dev.heddle.api.States;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.invariants.FairEndMonitor;
-import dev.heddle.jvm.LockedStateException;
+import dev.heddle.jvm.race.LockedStateException;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

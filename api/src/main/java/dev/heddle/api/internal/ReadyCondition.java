@@ -2,7 +2,7 @@ package dev.heddle.api.internal;
 
 import dev.heddle.api.Scenario;
 import dev.heddle.harness.invariant.Cluster;
-import dev.heddle.jvm.LockedStateException;
+import dev.heddle.jvm.race.LockedStateException;
 import java.util.function.Predicate;
 
 /** The condition of {@link Scenario#readyWhen} in one execution. It is false while a node that it reads is down. */

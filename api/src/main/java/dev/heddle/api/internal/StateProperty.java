@@ -7,7 +7,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.jvm.LockedStateException;
+import dev.heddle.jvm.race.LockedStateException;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

@@ -11,6 +11,7 @@ import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.SqlErrors;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -100,10 +101,14 @@ public final class FailureTracker {
         }
     }
 
-    /** Returns true if a driver reports an unreachable database server, and a fault can explain that. */
+    /**
+     * Returns true if a driver reports an unreachable database server, and a fault can explain that. A pool gives no
+     * SQLSTATE if it has closed a broken connection.
+     */
     public boolean isOutage(Throwable thrown) {
         return !faultFree && nodes.all().stream().filter(Node::limitsConnections).anyMatch(
-                server -> SqlErrors.meansUnavailable(thrown) || server.wasFull() && SqlErrors.meansFull(thrown));
+                server -> SqlErrors.meansUnavailable(thrown) || SqlErrors.hasState(thrown, Objects::isNull)
+                        || server.wasFull() && SqlErrors.meansFull(thrown));
     }
 
     /** Returns the deadlock that the step completed, or null. */

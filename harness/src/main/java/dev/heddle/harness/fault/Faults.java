@@ -45,7 +45,7 @@ public final class Faults {
             Outage.KIND,
             ScaleOut.KIND,
             Shutdown.Upgrade.KIND,
-            TooManyConnections.KIND);
+            ServiceFault.TooManyConnections.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
             Stream.of(Command.VERB, Settle.VERB, Settle.NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,

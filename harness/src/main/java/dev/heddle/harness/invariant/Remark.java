@@ -41,6 +41,10 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         SUBSTITUTED,
         /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
         SERVER,
+        /** The node of a database that the scenario provides. */
+        OFFERED,
+        /** The node of a database to which a client has logged in. */
+        USED,
         /** The name of a container, or of another server that has run on the machine of a test. */
         CONTAINER,
         /** The name of a jar whose code has run without preemptions. */

@@ -176,7 +176,8 @@ class NodeFaultsTest {
         }
         assertEquals(
                 List.of("crash", "partition", "sever", "reset", "exception", "storage", "skew",
-                        "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out", "upgrade"),
+                        "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out", "upgrade",
+                        "too-many-connections"),
                 Faults.ids(Faults.all(NetworkKind.FIFO)));
     }
 }

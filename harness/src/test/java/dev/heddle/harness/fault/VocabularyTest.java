@@ -73,6 +73,7 @@ class VocabularyTest {
             new Shutdown("n1"),
             new Shutdown.Upgrade("n1", AppVersion.NEW),
             new Shutdown.Upgrade("n1", AppVersion.OLD),
+            new ServiceFault.TooManyConnections("n1", 3000),
             new ScaleOut.Reserve("n3"),
             new ScaleOut.AddNode("n3"),
             new SlowService("n1", 6_000),

@@ -194,7 +194,7 @@ class RandomStrategyTest {
                         "split",
                         "heal", "sever", "reset", "drop", "duplicate", "exception", "storage", "skew", "corrupt",
                         "service", "fail-call", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out",
-                        "upgrade", "roll-back"),
+                        "upgrade", "roll-back", "too-many-connections"),
                 Strategies.moves());
         assertEquals("random", Strategies.all().get(0).id());
         assertEquals("partition", PartitionFault.KIND.id());

@@ -41,7 +41,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
             return Optional.empty();
         }
         return Stream.<Supplier<Optional<String>>>of(this::lostExecutions, this::notStarted, this::notUp,
-                this::notReady, this::onlyErrors, this::nothingToCheck, this::ignoredCommands, this::undecidedProperty)
+                this::notReady, this::unusedDatabase, this::onlyErrors, this::nothingToCheck, this::ignoredCommands,
+                this::undecidedProperty)
                 .flatMap(requirement -> requirement.get().stream()).findFirst();
     }
 
@@ -72,6 +73,13 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 + "; correct it, or fix the application's start");
     }
 
+    private Optional<String> unusedDatabase() {
+        return extent().texts(Topic.OFFERED).stream().filter(name -> !extent().texts(Topic.USED).contains(name))
+                .map(name -> "no client ever logged in to the database " + name
+                        + "; give the scenario the application's URL, user and password")
+                .findFirst();
+    }
+
     private Optional<String> onlyErrors() {
         return when(tally.answers() > 0 && extent().texts(Topic.SERVED).isEmpty(),
                 "the application served no client: all of " + Quantity.of(tally.answers(), "answer") + " were errors,"
@@ -80,7 +88,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     private Optional<String> ignoredCommands() {
-        return when(tally.commands() > 0 && tally.answers() == 0 && extent().texts(Topic.HANDLED).isEmpty(),
+        return when(tally.commands() > 0 && tally.answers() == 0 && extent().texts(Topic.HANDLED).isEmpty()
+                && extent().count(ExecutionEnd.FIND) == 0,
                 "the application handled none of " + Quantity.of(tally.commands(), "command") + "; check that their"
                         + " receiver runs and takes them, or add Property.answersEachCommand for an explanation");
     }

@@ -3,7 +3,7 @@ package dev.heddle.postgres;
 import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.jvm.ServiceProcess;
+import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.lockstep.LockstepService;
 import dev.heddle.lockstep.ProcessTree;
 import dev.heddle.lockstep.RealWorld;

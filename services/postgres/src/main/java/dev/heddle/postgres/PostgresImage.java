@@ -2,8 +2,8 @@ package dev.heddle.postgres;
 
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.library.ProjectSettings;
-import dev.heddle.jvm.ServiceProcess;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.system.container.ContainerImage;
 import dev.heddle.system.container.LocalServer;
 import dev.heddle.system.container.SimulatedContainer;

@@ -4,9 +4,9 @@ import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.ServiceProcess;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.net.Connection;
+import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.lockstep.ClientProtocol;
 import dev.heddle.lockstep.LockstepProcess;
 import dev.heddle.lockstep.LockstepService;
@@ -75,9 +75,12 @@ public final class PostgresServer {
         reader = new CommittedRows(tree, host);
         service = new LockstepService(host, tree, ClientSession::new);
         host.process().node().limitConnections();
+        if (host.process().node().isService()) {
+            host.port().remark(new Remark(Remark.Topic.OFFERED, host.owner().name()));
+        }
         host.port().runsServer(PRODUCT, majorVersion());
         host.port().remark(new Remark(Remark.Topic.SOUGHT,
-                "PostgreSQL's replicas, its power loss, its keep-alives during a partition, and races between the"
+                "PostgreSQL's replicas, its power loss, the loss of idle connections, and races between the"
                         + " rows of two statements (not simulated)"));
     }
 
@@ -132,7 +135,7 @@ public final class PostgresServer {
         ClientSession(Connection connection) {
             this.connection = connection;
             requests = new SqlRequests(host.port().log().notes());
-            notes = new SqlNotes(requests, host.port().log().notes(), clientName());
+            notes = new SqlNotes(requests, host, clientName());
             connection.tapClient(requests);
         }
 

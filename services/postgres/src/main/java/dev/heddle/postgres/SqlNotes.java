@@ -1,15 +1,19 @@
 package dev.heddle.postgres;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.postgres.WireMessage.MessageStream;
 import dev.heddle.system.service.SqlText;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The reader of a server's replies to one client. It matches them with their statements, and records notes. */
@@ -24,7 +28,10 @@ final class SqlNotes {
     final String client;
 
     private final SqlRequests requests;
+    private final ServiceProcess host;
     private final StepNotes notes;
+    /** The summaries of the statements that have succeeded. */
+    private final Set<String> succeeded = new HashSet<>();
     private final MessageStream stream = new MessageStream();
     /** The first rows of the current statement, and the number of all. */
     private final List<String> rows = new ArrayList<>();
@@ -41,9 +48,10 @@ final class SqlNotes {
     /** The subject of the last write. The note on its commit has it too, so that later reads lead to that note. */
     private String written = "";
 
-    SqlNotes(SqlRequests requests, StepNotes notes, String client) {
+    SqlNotes(SqlRequests requests, ServiceProcess host, String client) {
         this.requests = requests;
-        this.notes = notes;
+        this.host = host;
+        notes = host.port().log().notes();
         this.client = client;
     }
 
@@ -61,6 +69,7 @@ final class SqlNotes {
     private void read(WireMessage message) {
         Optional<SqlStatement> running = first(requests.open);
         switch (message.type()) {
+            case 'K' -> host.port().remark(new Remark(Remark.Topic.USED, host.owner().name()));
             case '1' -> requests.unparsed.poll();
             case 't' -> first(requests.undescribed)
                     .ifPresent(described -> described.parsed().parameterTypes = message.list(message.body()::getInt));
@@ -95,6 +104,9 @@ final class SqlNotes {
         String summary = statement.parsed().summary;
         reply = "result of " + summary;
         last = statement;
+        if (succeeded.add(summary)) {
+            remark(Remark.Topic.SEEN, statement);
+        }
         // A query of the simple protocol may consist of several statements, so it stays open until its batch ends.
         boolean simple = statement.bind() == null;
         if (simple) {
@@ -133,11 +145,17 @@ final class SqlNotes {
         unconfirmed.clear();
         failing.ifPresentOrElse(statement -> {
             reply = "result of " + statement.parsed().summary;
+            remark(Remark.Topic.SOUGHT, statement);
             if (notes.areWanted()) {
                 note(Note.Kind.EVENT, "rejects " + forClient(statement) + ": " + error, statement);
             }
         }, () -> notes.add(Note.Kind.EVENT, "reports to " + client + ": " + error, ""));
         forgetRows();
+    }
+
+    /** Lets a pass name the statements that have never succeeded. */
+    private void remark(Remark.Topic topic, SqlStatement statement) {
+        host.port().remark(new Remark(topic, "'" + statement.parsed().summary + "', which PostgreSQL always rejected"));
     }
 
     private void forgetRows() {

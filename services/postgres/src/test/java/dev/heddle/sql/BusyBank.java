@@ -28,13 +28,16 @@ final class BusyBank {
     private static final String SCHEMA =
             """
                     CREATE EXTENSION "uuid-ossp";
-                    CREATE TABLE accounts AS SELECT id, 100 AS balance, repeat('x', 500) AS padding, random() AS luck, now() AS opened
+                    CREATE TABLE accounts AS SELECT id, 100 AS balance, repeat('x', 500) AS padding,
+                        random() AS luck, now() AS opened
                         FROM generate_series(0, 2) id;
                     """;
     private static final String UPDATE =
             "UPDATE accounts SET balance = balance + ? WHERE id = ? RETURNING ctid, xmin, luck,"
-                    + " opened::text, pg_backend_pid(), clock_timestamp()::text, random(), gen_random_uuid(), uuid_generate_v4(),"
-                    + " uuid_generate_v1(), pg_current_wal_insert_lsn(), (SELECT system_identifier FROM pg_control_system())";
+                    + " opened::text, pg_backend_pid(), clock_timestamp()::text, random(),"
+                    + " gen_random_uuid(), uuid_generate_v4(),"
+                    + " uuid_generate_v1(), pg_current_wal_insert_lsn(),"
+                    + " (SELECT system_identifier FROM pg_control_system())";
 
     private BusyBank() {}
 

@@ -17,6 +17,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -24,6 +25,8 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.ServiceLoader;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -248,6 +251,31 @@ class PostgresTest {
             }
         }).uses(Postgres.at(URL)).runsFor(Duration.ofSeconds(20))
                 .tolerates(Fault.PARTITION, Fault.SLOW_SERVICE, Fault.SERVICE, Fault.TOO_MANY_CONNECTIONS));
+    }
+
+    @Test
+    void anApplicationThatNeverLogsInIsNoPass() {
+        fails("no client ever logged in", () -> Scenario.processes(1, () -> {
+            assertThrows(SQLException.class, () -> DriverManager.getConnection(URL, "ann", "wrong"));
+            Thread.sleep(Long.MAX_VALUE);
+        }).uses(Postgres.at(URL).user("ann", "right")));
+    }
+
+    @Test
+    void aMainMethodThatThrowsStartsAgain() {
+        passes(() -> running(Postgres.at(URL).sql("CREATE SEQUENCE starts"), connection -> {
+            Thread.sleep(2000);
+            assertEquals("[[2]]", run(connection, "SELECT nextval('starts')"));
+        }).runsFor(Duration.ofMinutes(1)).skipInvariants("no-uncaught-exception"));
+    }
+
+    @Test
+    void aThreadThatInheritsNothingFindsTheDriver() {
+        passes(() -> running(Postgres.at(URL), connection -> {
+            var lookup = new FutureTask<>(() -> ServiceLoader.load(Driver.class).findFirst().orElseThrow());
+            new Thread(null, lookup, "lookup", 0, false).start();
+            assertEquals(org.postgresql.Driver.class, lookup.get().getClass());
+        }));
     }
 
     @Test

@@ -101,6 +101,9 @@ final class MainThread {
                 rejectIfRefused(failure, thrown);
                 blameScenarioIfStarting(thrown);
             }
+            if (!host.plugin.isActive() && !host.process().hasThreads()) {
+                host.restart();
+            }
             throw MainThread.<RuntimeException>unchecked(thrown);
         } finally {
             ended = true;

@@ -31,7 +31,8 @@ class ListCommandTest {
                 "  faults on fifo: none",
                 "  faults on udp: drop",
                 "faults: crash, partition, sever, reset, drop, duplicate, exception, storage, skew,"
-                        + " corrupt, service, delay, pause, shutdown, slow-service, outage, scale-out, upgrade")) {
+                        + " corrupt, service, delay, pause, shutdown, slow-service, outage, scale-out, upgrade,"
+                        + " too-many-connections")) {
             assertTrue(run.out().lines().anyMatch(line::equals), line + " is missing in " + run.out());
         }
         assertTrue(run.out().contains("\nstrategy random: "), run.out());

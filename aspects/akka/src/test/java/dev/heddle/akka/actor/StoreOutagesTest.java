@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoreOutagesTest {
 
     @ParameterizedTest
-    @CsvSource({"08006, true, 0", "57P01, true, 0", "53300, true, 0", "57014, true, 0", "25P03, true, 0",
+    @CsvSource({"08006, true, 0", "57P01, true, 0", "53300, true, 1", "57014, true, 0", "25P03, true, 0",
         "23505, true, 1", ", true, 1", "22001, false, 0"})
     void listsADoubtfulFailureAsNotCovered(String state, boolean excused, int lines) {
         Set<Remark> remarks = new TreeSet<>();

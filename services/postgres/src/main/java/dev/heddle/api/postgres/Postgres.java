@@ -6,7 +6,7 @@ import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.failure.HookError;
-import dev.heddle.jvm.ServiceProcess;
+import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.postgres.DatabaseSetup;
 import dev.heddle.postgres.PostgresServer;
 import dev.heddle.postgres.PostgresUrl;

@@ -1,10 +1,12 @@
-package dev.heddle.jvm;
+package dev.heddle.jvm.race;
+
+import dev.heddle.harness.delivery.Endpoint;
 
 /** Thrown in an observer, such as a property, that needs a lock of a suspended thread. An observer cannot wait. */
 public final class LockedStateException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    LockedStateException(SimulatedThread holder) {
-        super("it needs a lock that " + holder.owner() + " holds; read the state without taking that lock");
+    public LockedStateException(Endpoint holder) {
+        super("it needs a lock that " + holder + " holds; read the state without taking that lock");
     }
 }

@@ -1,9 +1,12 @@
-package dev.heddle.jvm;
+package dev.heddle.jvm.service;
 
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.NamedTask;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.net.Connection;
 import dev.heddle.jvm.net.WaitQueue;
 import java.util.function.Function;
@@ -26,7 +29,8 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
     public static ServiceProcess inContainer(SimulatedProcess container, int portNumber) {
         Node node = container.node();
         return new ServiceProcess(
-                container, container.jvm.port.endpoint(node, node.name() + "/" + container.containerName), portNumber);
+                container, container.jvm().port().endpoint(node, node.name() + "/" + container.containerName()),
+                portNumber);
     }
 
     /** Suspends the calling main thread for good, so that its process goes on serving. */
@@ -35,7 +39,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
     }
 
     public Port port() {
-        return process.jvm.port;
+        return process.jvm().port();
     }
 
     /**
@@ -45,7 +49,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
      * @return the code that frees the port
      */
     public Runnable listen(Function<Connection, Runnable> accepts) {
-        return process.jvm.tcp().listen(process.node(), portNumber,
+        return process.jvm().tcp().listen(process.node(), portNumber,
                 connection -> connection.onChange(new InputWatcher(this, connection, accepts.apply(connection))));
     }
 
