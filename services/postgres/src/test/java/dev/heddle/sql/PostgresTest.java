@@ -205,8 +205,10 @@ class PostgresTest {
 
     @Test
     void theRandomDeviceIsVirtual() {
-        passes(() -> running(Postgres.at(URL),
-                one -> assertEquals("[[1024]]", run(one, "SELECT length(lo_get(lo_import('/dev/urandom')))"))));
+        passes(() -> running(Postgres.at(URL), connection -> {
+            run(connection, "SELECT lo_import('/dev/urandom', 7)");
+            assertEquals("[[1024]]", run(connection, "SELECT length(lo_get(7))"));
+        }));
     }
 
     @Test
@@ -237,7 +239,8 @@ class PostgresTest {
     void anErrorLateInAQueryHasItsStatement() {
         fails("rejects \"SELECT 1; SELECT 1/0\"", () -> running(Postgres.at(URL), connection -> {
             Thread.sleep(2000);
-            run(DriverManager.getConnection(URL + "?preferQueryMode=simple", "ann", ""), "SELECT 1; SELECT 1/0");
+            DriverManager.getConnection(URL + "?preferQueryMode=simple", "ann", "").createStatement()
+                    .execute("SELECT 1; SELECT 1/0");
         }));
     }
 

@@ -95,6 +95,20 @@ final class ProcessHealth {
         return getsCommands() && !tookCommand && !listens() && !endedByItself() && !hasServed();
     }
 
+    /** Returns true if faults may have kept the process out of its cluster, so that it counts neither way. */
+    boolean wasKeptFromJoining() {
+        return isLateToJoin() && !hadTimeToJoin() && !hasServed();
+    }
+
+    private boolean isLateToJoin() {
+        return ageNanos() > JOIN_NANOS && !host.plugin.wasMember() && !host.plugin.hasJoined();
+    }
+
+    private boolean hadTimeToJoin() {
+        return world.network().cuts() == 0 && world.upCount() == world.size()
+                && world.nowNanos() - world.cluster().lastFaultNanos() > JOIN_NANOS;
+    }
+
     private boolean endedByItself() {
         return endedNanos != null;
     }
@@ -145,7 +159,7 @@ final class ProcessHealth {
             return Optional.of("it has no port and no actor for its commands; see where its main method waits");
         } else if (host.plugin.wasMember()) {
             return Optional.empty();
-        } else if (ageNanos() > JOIN_NANOS && !host.plugin.hasJoined()) {
+        } else if (isLateToJoin() && hadTimeToJoin()) {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
                     + "; check its seed nodes and the name of its actor system");
         }

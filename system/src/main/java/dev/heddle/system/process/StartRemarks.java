@@ -34,7 +34,8 @@ final class StartRemarks {
                 unobserved.add(node.name());
             }
             if (host.launched) {
-                ofNode.add(new Life(health.ageNanos(), health.isComplete(), health.isUnproven(), health.problem()));
+                boolean unproven = health.isUnproven() || health.wasKeptFromJoining();
+                ofNode.add(new Life(health.ageNanos(), health.isComplete(), unproven, health.problem()));
             }
         }
     }
