@@ -11,13 +11,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * The exceptions that the JDK's futures catch. They are lost unless the application asks for them. A process that may
+ * The exceptions that futures catch. They are lost unless the application asks for them. A process that may
  * have asked for any of them counts as handling all, because one read can stand for many futures, as after
  * {@code allOf}.
  */
 public final class FutureCalls {
     private static final String COMPLETABLE = "java.util.concurrent.CompletableFuture";
     private static final String TASK = "java.util.concurrent.FutureTask";
+    private static final String FORK_JOIN = "java.util.concurrent.ForkJoinTask";
     /** The state of a {@code FutureTask} that has thrown. */
     private static final int EXCEPTIONAL = 3;
 
@@ -34,7 +35,7 @@ public final class FutureCalls {
         return Optional.ofNullable(process.futures.read ? null : process.futures.first);
     }
 
-    @Intercept.BeforeBody(TASK + ".setException")
+    @Intercept.BeforeBody({TASK + ".setException", FORK_JOIN + ".trySetThrown"})
     public static void beforeTaskFails(Object task, Throwable thrown) {
         if (SimulatedThread.current() != null && !((Future<?>) task).isCancelled()) {
             beforeFutureFails(thrown);
@@ -84,7 +85,8 @@ public final class FutureCalls {
     @Intercept.BeforeBody({COMPLETABLE + ".uniHandle", COMPLETABLE + ".uniWhenComplete",
         COMPLETABLE + ".uniExceptionally", COMPLETABLE + ".uniComposeExceptionallyStage",
         COMPLETABLE + "$UniComposeExceptionally.tryFire", COMPLETABLE + ".isCompletedExceptionally",
-        COMPLETABLE + ".state?", COMPLETABLE + ".exceptionNow?", TASK + ".state?"})
+        COMPLETABLE + ".state?", COMPLETABLE + ".exceptionNow?", TASK + ".state?", FORK_JOIN + ".getException",
+        FORK_JOIN + ".getThrowableException?", FORK_JOIN + ".isCompletedAbnormally"})
     public static void beforeFailureIsRead() {
         SimulatedProcess process = SimulatedProcess.current();
         if (process != null && process.futures.first != null) {

@@ -1,10 +1,15 @@
 package dev.heddle.aspects;
 
+import dev.heddle.jvm.FutureCalls;
 import dev.heddle.libraries.GlobalContext;
+import dev.heddle.libraries.ScalaFutures;
 import dev.heddle.loading.Advises;
 
-/** Advice that gives each process its own global execution context. */
+/** Advice that gives each process its own global execution context, and notices the exceptions that futures lose. */
 public aspect ScalaCalls {
+    private static final String PROMISE = "scala.concurrent.impl.Promise$DefaultPromise";
+    /** A future that a callback completes. Scala 2.12 has no such class. */
+    private static final String TRANSFORMATION = "scala.concurrent.impl.Promise$Transformation";
 
     @Advises(value = "scala.concurrent.ExecutionContext$", method = "global")
     Object around() : execution(* scala.concurrent.ExecutionContext*.global()) {
@@ -15,5 +20,22 @@ public aspect ScalaCalls {
     @Advises(value = "scala.concurrent.ExecutionContext$Implicits$", method = "global")
     Object around() : execution(* scala.concurrent.ExecutionContext*..*.global()) {
         return GlobalContext.INSTANCE;
+    }
+
+    @Advises(value = TRANSFORMATION, method = "handleFailure", ifPresent = TRANSFORMATION, optional = true)
+    before(Throwable thrown) : execution(* scala.concurrent.impl..*.handleFailure(..)) && args(thrown, *) {
+        FutureCalls.beforeFutureFails(thrown);
+    }
+
+    @Advises(value = TRANSFORMATION, method = "submitWithValue", ifPresent = TRANSFORMATION, optional = true)
+    before(Object callback, Object result) : execution(* scala.concurrent.impl..*.submitWithValue(*))
+            && this(callback) && args(result) {
+        ScalaFutures.beforeCallback(callback, result);
+    }
+
+    @Advises(value = PROMISE, method = {"result", "value"}, ifPresent = TRANSFORMATION, optional = true)
+    before(Object promise) : (execution(* scala.concurrent.impl..*.result(..))
+            || execution(* scala.concurrent.impl..*.value())) && this(promise) {
+        ScalaFutures.beforeRead(promise);
     }
 }

@@ -53,7 +53,7 @@ public record Settle(int millis) implements LastEvent {
 
     @Override
     public void applyTo(World world) {
-        world.fairEnd().begin(world.nowNanos() + millis * 1_000_000L);
+        world.fairEnd().begin(world.nowNanos(), millis * 1_000_000L);
     }
 
     /** The beginning of another round of commands and faults, after a fair end in simulated time. */

@@ -27,6 +27,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         CAME_UP,
         /** A clause that says why the process that is the subject did not come up, and what to do. */
         NOT_UP,
+        /** A clause that says why the process that is the subject had no chance to come up, and what to do. */
+        HELD_BACK,
         /** No text. The application has handled a client's command. */
         HANDLED,
         /** No text. A client got an answer that is neither an error nor a {@linkplain Reply#rejection rejection}. */

@@ -12,6 +12,7 @@ public final class FairEnd {
     private final PendingEvents pendingEvents;
     /** The virtual time at which the fair end is over, or 0 before it begins. */
     private long overNanos;
+    private long begunNanos;
     private boolean followed;
     private boolean passed;
 
@@ -52,14 +53,20 @@ public final class FairEnd {
     }
 
     /** Begins the fair end. Clears all faults, including pending disk errors, except severed links. */
-    public void begin(long untilNanos) {
+    public void begin(long nowNanos, long lengthNanos) {
         pendingEvents.network().healAll();
         for (Node node : nodes) {
             node.skewNanos(0);
             node.disk().clearErrors();
         }
         pendingEvents.time().stopFaults(nodes);
-        overNanos = untilNanos;
+        begunNanos = nowNanos;
+        overNanos = nowNanos + lengthNanos;
+    }
+
+    /** Returns the virtual time at which the fair end has cleared the faults, in nanoseconds; 0 before it begins. */
+    public long begunNanos() {
+        return begun() ? begunNanos : 0;
     }
 
     /** Returns the virtual time at which the fair end is over, in nanoseconds. */

@@ -41,8 +41,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
             return Optional.empty();
         }
         return Stream.<Supplier<Optional<String>>>of(this::lostExecutions, this::notStarted, this::notUp,
-                this::notReady, this::unusedDatabase, this::onlyErrors, this::nothingToCheck, this::ignoredCommands,
-                this::undecidedProperty)
+                this::heldBack, this::notReady, this::unusedDatabase, this::onlyErrors, this::nothingToCheck,
+                this::ignoredCommands, this::undecidedProperty)
                 .flatMap(requirement -> requirement.get().stream()).findFirst();
     }
 
@@ -65,6 +65,13 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 .map(remark -> remark.subject() + " did not come up in " + share(extent().count(remark)) + ": "
                         + remark.text())
                 .findFirst();
+    }
+
+    /** Faults may keep some processes from coming up, but not all of them in every execution. */
+    private Optional<String> heldBack() {
+        return extent().remarks().keySet().stream()
+                .filter(remark -> remark.topic() == Topic.HELD_BACK && extent().texts(Topic.CAME_UP).isEmpty())
+                .map(remark -> remark.subject() + " never came up: " + remark.text()).findFirst();
     }
 
     private Optional<String> notReady() {

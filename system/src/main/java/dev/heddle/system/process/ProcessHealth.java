@@ -90,8 +90,12 @@ final class ProcessHealth {
         return endedByItself() || hasServed() || host.process().node().up() && world.time().next() == null;
     }
 
-    /** Returns true if the process has to take commands, and has not shown that it can. */
+    /** Returns true if the process has to take commands, and has neither shown that it can, nor joined a cluster. */
     boolean isUnproven() {
+        return hasNoWayIn() && !host.plugin.wasMember();
+    }
+
+    private boolean hasNoWayIn() {
         return getsCommands() && !tookCommand && !listens() && !endedByItself() && !hasServed();
     }
 
@@ -105,8 +109,9 @@ final class ProcessHealth {
     }
 
     private boolean hadTimeToJoin() {
-        return world.network().cuts() == 0 && world.upCount() == world.size()
-                && world.nowNanos() - world.cluster().lastFaultNanos() > JOIN_NANOS;
+        long calmSinceNanos = Math.max(world.cluster().lastFaultNanos(), world.fairEnd().begunNanos());
+        return world.faultFree() || world.network().cuts() == 0 && world.upCount() == world.size()
+                && world.nowNanos() - calmSinceNanos > JOIN_NANOS;
     }
 
     private boolean endedByItself() {
@@ -155,17 +160,25 @@ final class ProcessHealth {
     }
 
     private Optional<String> problemOfRunning() {
-        if (turnedAwayCommand && isUnproven()) {
+        if (turnedAwayCommand && hasNoWayIn()) {
             return Optional.of("it has no port and no actor for its commands; see where its main method waits");
         } else if (host.plugin.wasMember()) {
             return Optional.empty();
         } else if (isLateToJoin() && hadTimeToJoin()) {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
                     + "; check its seed nodes and the name of its actor system");
+        } else if (trouble == null && waitsForEver()) {
+            return Optional.of("its main method waits for ever, and nothing shows that it works; see where it waits, or"
+                    + " add a client or a property");
         }
         return trouble == null || trouble.afterFault || isObserved() ? Optional.empty()
                 : Optional.of("it " + trouble.words + " without a fault, and nothing shows that it works; fix that"
                         + " error, or add a client or a property");
+    }
+
+    private boolean waitsForEver() {
+        return host.isStarting() && !host.plugin.isActive() && !isObserved() && world.faultFree()
+                && host.process().node().up() && world.time().next() == null;
     }
 
     /** Returns true if the process has ended quietly, and nothing tells a finished job from one that gave up. */

@@ -21,7 +21,12 @@ final class StartRemarks {
     private final Set<String> unobserved = new TreeSet<>();
 
     /** The final state of a {@link ProcessHealth}. */
-    private record Life(long nanos, boolean complete, boolean unproven, Optional<String> problem) {}
+    private record Life(long nanos, boolean complete, Evidence evidence, Optional<String> problem) {}
+
+    /** The meaning of a life without a problem. */
+    private enum Evidence {
+        UP, UNPROVEN, KEPT_FROM_CLUSTER
+    }
 
     /** Records a process that crashes now, or that runs at the end of the execution. */
     void add(ProcessHost host) {
@@ -34,8 +39,9 @@ final class StartRemarks {
                 unobserved.add(node.name());
             }
             if (host.launched) {
-                boolean unproven = health.isUnproven() || health.wasKeptFromJoining();
-                ofNode.add(new Life(health.ageNanos(), health.isComplete(), unproven, health.problem()));
+                Evidence evidence = health.wasKeptFromJoining() ? Evidence.KEPT_FROM_CLUSTER
+                        : health.isUnproven() ? Evidence.UNPROVEN : Evidence.UP;
+                ofNode.add(new Life(health.ageNanos(), health.isComplete(), evidence, health.problem()));
             }
         }
     }
@@ -47,14 +53,17 @@ final class StartRemarks {
                 + " its result (add a property for it)")));
     }
 
-    /** Returns empty if no process has come up, and none has a problem. */
+    /** Returns empty if no process has come up, and none has a problem or was held back. */
     private static Optional<Remark> remark(String name, List<Life> lives) {
         List<Life> failed = lives.stream().filter(life -> life.problem.isPresent()).toList();
         long longestNanos = failed.stream().mapToLong(Life::nanos).max().orElse(-1);
         // A young process may still fail like an older one.
-        if (lives.stream().anyMatch(
-                life -> life.problem.isEmpty() && !life.unproven && (life.complete || life.nanos > longestNanos))) {
+        if (lives.stream().anyMatch(life -> life.problem.isEmpty() && life.evidence == Evidence.UP
+                && (life.complete || life.nanos > longestNanos))) {
             return Optional.of(new Remark(Remark.Topic.CAME_UP, name, ""));
+        } else if (failed.isEmpty() && lives.stream().anyMatch(life -> life.evidence == Evidence.KEPT_FROM_CLUSTER)) {
+            return Optional.of(new Remark(Remark.Topic.HELD_BACK, name, "it did not join its cluster, perhaps because"
+                    + " of faults; run more executions, or hold faults back with readyWhen"));
         }
         Optional<String> problem = lives.isEmpty()
                 ? Optional.of("the execution ended before its main method began; make executions longer")

@@ -1,5 +1,7 @@
 package dev.heddle.cases;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import akka.actor.AbstractActor;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
@@ -16,11 +18,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.FutureTask;
 import org.slf4j.LoggerFactory;
+import scala.concurrent.Await;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.Future;
 
 /** Applications that fail to start in the usual ways, and others that only look like them. */
 final class Starts {
@@ -124,6 +130,48 @@ final class Starts {
         return of(() -> Executors.newSingleThreadExecutor().submit(Starts::fail));
     }
 
+    Scenario failsInAForkJoinTask() {
+        return of(() -> {
+            ForkJoinPool.commonPool().submit(Starts::fail);
+            Thread.sleep(1_000);
+        });
+    }
+
+    Scenario joinsAFailedForkJoinTask() {
+        return of(
+                () -> assertThrows(IllegalStateException.class, ForkJoinPool.commonPool().submit(Starts::fail)::join));
+    }
+
+    private static Future<Object> failingScalaFuture() {
+        return Future.apply(() -> {
+            fail();
+            return null;
+        }, ExecutionContext.global()).map(value -> value, ExecutionContext.global());
+    }
+
+    Scenario failsInAScalaFuture() {
+        return of(() -> {
+            failingScalaFuture();
+            Thread.sleep(1_000);
+        });
+    }
+
+    Scenario handlesAFailedScalaFuture() {
+        return of(() -> {
+            failingScalaFuture().onComplete(result -> null, ExecutionContext.global());
+            Thread.sleep(1_000);
+        });
+    }
+
+    Scenario awaitsAFailedScalaFuture() {
+        return of(() -> assertThrows(IllegalStateException.class,
+                () -> Await.result(failingScalaFuture(), scala.concurrent.duration.Duration.Inf())));
+    }
+
+    Scenario waitsForEver() {
+        return of(() -> new CountDownLatch(1).await());
+    }
+
     Scenario handlesAFailedFuture() {
         return of(() -> CompletableFuture.runAsync(Starts::fail).handle((done, thrown) -> "default").join());
     }
@@ -138,6 +186,14 @@ final class Starts {
                 akka.actor.provider = cluster
                 akka.cluster.min-nr-of-members = 2
                 """)));
+    }
+
+    /** Three nodes that form a cluster only if they all reach each other. */
+    Scenario cluster() {
+        return Scenario.processes(3, () -> ActorSystem.create("app", ConfigFactory.parseString("""
+                akka.actor.provider = cluster
+                akka.cluster.min-nr-of-members = 3
+                """))).runsFor(Duration.ofSeconds(40)).tolerates(Fault.PARTITION);
     }
 
     Scenario acceptsButNeverAnswers() {

@@ -37,6 +37,12 @@ class EarnedPassTest {
             lingers                   | 2 | it logged "cannot bind" without a fault
             failsInAFuture            | 2 | no key in a future that nobody read
             failsInAnExecutor         | 2 | no key in a future that nobody read
+            failsInAForkJoinTask      | 2 | no key in a future that nobody read
+            failsInAScalaFuture       | 2 | no key in a future that nobody read
+            waitsForEver              | 2 | its main method waits for ever
+            joinsAFailedForkJoinTask  | 0 | no violation
+            handlesAFailedScalaFuture | 0 | no violation
+            awaitsAFailedScalaFuture  | 0 | no violation
             handlesAFailedFuture      | 0 | no violation
             handlesAFailedTask        | 0 | no violation
             oneOfTwoFails             | 2 | worker did not come up
@@ -129,6 +135,24 @@ class EarnedPassTest {
 
         assertEquals(ExitCode.USAGE, run.exit(), run::toString);
         assertTrue(run.out().contains("app did not come up"), run::toString);
+    }
+
+    @Test
+    void aClusterGetsTimeToFormAfterAPartition() throws IOException {
+        Path schedule = Files.writeString(out.resolve("cut.schedule"), """
+                heddle-schedule 2
+                target: dev.heddle.cases.Starts#cluster
+                nodes: 3
+                network: fifo
+                seed: 1
+                timing: simulated
+
+                at 0s partition n1 | n2 n3
+                at 40s settle 1ms
+                """);
+        CliRun run = CliRun.withTestClasses("replay", schedule.toString(), "--classpath", SilentMistakesTest.CLUSTER);
+
+        assertEquals(ExitCode.OK, run.exit(), run::toString);
     }
 
     @Test
