@@ -110,7 +110,12 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             int first = firstRunner(runners.size());
             for (int i = first; i < runners.size() && (schedule == null || results.isEmpty()); i++) {
                 Path folder = base().resolve(out()).resolve(goalName() + (results.isEmpty() ? "" : "-" + (i + 1)));
-                run(runners.get(i), folder, runners.size() - i).ifPresent(results::add);
+                Optional<ResultJson> result = run(runners.get(i), folder, runners.size() - i);
+                Optional<TestRunner> recent = runners.get(i).forJunit5(project());
+                if (result.isEmpty() && recent.isPresent()) {
+                    result = run(recent.get(), folder, runners.size() - i);
+                }
+                result.ifPresent(results::add);
             }
         }
         // A goal that is bound to a phase fails at once, so that a module with a flaky test is not installed.

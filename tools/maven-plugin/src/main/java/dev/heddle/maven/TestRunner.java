@@ -66,16 +66,31 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
 
     /** Returns a recent version for a Surefire that would not recognize the tests, such as the default of Maven 3.8. */
     private static String version(Plugin plugin, MavenProject project) {
-        Set<String> libraries =
-                project.getArtifacts().stream().map(Artifact::getArtifactId).collect(Collectors.toSet());
+        Set<String> libraries = libraries(project);
         // A recent Surefire would run only the tests of the JUnit Platform.
         boolean allOnPlatform = libraries.contains("junit-jupiter-api") && !libraries.contains("testng")
                 && (!libraries.contains("junit") || libraries.contains("junit-vintage-engine"));
-        // An old Surefire gets a provider for JUnit 5 as a dependency.
-        boolean lacksPlatform = plugin.getGroupId().equals("org.apache.maven.plugins")
+        return allOnPlatform && lacksPlatform(plugin) ? RECENT_SUREFIRE : plugin.getVersion();
+    }
+
+    /**
+     * Returns this runner with a Surefire that knows JUnit 5, if it has an older one and the project has JUnit 5. The
+     * project then has JUnit 4 too, which may only be a dependency of a library such as Testcontainers.
+     */
+    Optional<TestRunner> forJunit5(MavenProject project) {
+        return Optional.of(new TestRunner(plugin, RECENT_SUREFIRE, goal, id)).filter(recent -> !recent.equals(this)
+                && lacksPlatform(plugin) && libraries(project).contains("junit-jupiter-api"));
+    }
+
+    private static Set<String> libraries(MavenProject project) {
+        return project.getArtifacts().stream().map(Artifact::getArtifactId).collect(Collectors.toSet());
+    }
+
+    /** An old Surefire gets a provider for JUnit 5 as a dependency. */
+    private static boolean lacksPlatform(Plugin plugin) {
+        return plugin.getGroupId().equals("org.apache.maven.plugins")
                 && new ComparableVersion(plugin.getVersion()).compareTo(KNOWS_JUNIT_5) < 0
                 && plugin.getDependencies().isEmpty();
-        return allOnPlatform && lacksPlatform ? RECENT_SUREFIRE : plugin.getVersion();
     }
 
     /** Returns false for the usual ways to switch an execution off. */
