@@ -64,6 +64,12 @@ class TestcontainersTest {
         assertSays(heddle(2, "test Mistaken --executions 1", VERSION_2), "HEDDLE_POSTGRES");
     }
 
+    @Test
+    void aTestOverTheLimitIsNoLivelockIfNothingCanConfirmThat() throws Exception {
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-Dheddle.hangAfter=10s");
+        assertSays(heddle(13, "test Heavy --executions 1", VERSION_2), "exceeds a limit of Heddle");
+    }
+
     private String heddle(int exitCode, String arguments, String jars) throws Exception {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1", "-jar", "../../tools/cli/target/heddle.jar"));

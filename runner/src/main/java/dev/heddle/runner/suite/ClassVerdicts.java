@@ -207,6 +207,10 @@ final class ClassVerdicts {
         if (!passes && tally.rejection == null && tally.executions > 0 && !failing.failures().get(test).isRace()
                 && Remark.Topic.CONTAINER.textsIn(remarks).isEmpty()) {
             comparable.add(test);
+        } else if (!passes && tally.executions > 0 && overLimit.contains(test) && !test.equals(TestProgress.FIXTURE)) {
+            // Only a run without Heddle could tell a livelock from a test that needs more time.
+            details.replaceAll(line -> line.replace(TestFailure.LIVELOCK + ": ", ""));
+            return of(test, Kind.REJECTED, tally, "exceeds a limit of Heddle, and cannot run without Heddle", details);
         }
         String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);
         Path page = diagnosis.failing() == null ? null : files.savePage(test, diagnosis, replay, executor::source);
