@@ -111,6 +111,9 @@ public final class ClassRewriter implements Opcodes {
         MethodReferences.expand(type, (target, serializable) -> callSites.intercepts(target)
                 || scope == Scope.APPLICATION && !serializable && PreemptionPoints.isAccess(target));
         boolean perProcess = statics.arePerProcess(type);
+        if (perProcess) {
+            StaticFields.allowAccessors(type);
+        }
         if (enums.belongsToProcess(type.name)) {
             enums.rewrite(type);
         }

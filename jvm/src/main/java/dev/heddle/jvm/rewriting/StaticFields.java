@@ -72,8 +72,14 @@ public final class StaticFields implements Opcodes {
         } else if ((type.access & ACC_SYNTHETIC) != 0) {
             return enums.isSwitchTable(type.name);
         }
-        // Before Java 8, an interface cannot have the methods that it would need.
-        return !isInterface(type) || (type.version & 0xFFFF) >= V1_8;
+        return !isInterface(type) || Code.hasFrames(type);
+    }
+
+    /** Lets an interface from before Java 8 have static methods. The later version needs stack map frames. */
+    static void allowAccessors(ClassNode type) {
+        if (isInterface(type) && (type.version & 0xFFFF) < V1_8) {
+            type.version = V1_8;
+        }
     }
 
     private static boolean isInterface(ClassNode type) {

@@ -53,7 +53,11 @@ class ClassRewriterTest implements Opcodes {
     }
 
     private static String storyOfTwoNodes(byte[] bytes) throws ReflectiveOperationException {
-        Method run = new RewritingLoader(Map.of(NAME, bytes)).loadClass(NAME).getMethod("run");
+        return storyOfTwoNodes(Map.of(NAME, bytes));
+    }
+
+    private static String storyOfTwoNodes(Map<String, byte[]> classes) throws ReflectiveOperationException {
+        Method run = new RewritingLoader(classes).loadClass(NAME).getMethod("run");
         return new Simulation(2, () -> Simulation.noteTime(run.invoke(null))).story();
     }
 
@@ -64,6 +68,30 @@ class ClassRewriterTest implements Opcodes {
             increment(code);
             sleep(code);
         })));
+    }
+
+    /** Netty 4.1 keeps its pool of buffers in such a field. */
+    @ParameterizedTest
+    @ValueSource(ints = {V1_6, V1_7, V17})
+    void eachProcessHasItsOwnFieldOfAnInterface(int version) throws ReflectiveOperationException {
+        String counter = "java/util/concurrent/atomic/AtomicInteger";
+        ClassWriter holder = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        holder.visit(version, ACC_PUBLIC | ACC_INTERFACE | ACC_ABSTRACT, "Holder", null, "java/lang/Object", null);
+        holder.visitField(ACC_PUBLIC | ACC_STATIC | ACC_FINAL, "COUNTER", "L" + counter + ";", null, null);
+        MethodVisitor initializer = holder.visitMethod(ACC_STATIC, "<clinit>", "()V", null, null);
+        initializer.visitTypeInsn(NEW, counter);
+        initializer.visitInsn(DUP);
+        initializer.visitMethodInsn(INVOKESPECIAL, counter, "<init>", "()V", false);
+        initializer.visitFieldInsn(PUTSTATIC, "Holder", "COUNTER", "L" + counter + ";");
+        initializer.visitInsn(RETURN);
+        initializer.visitMaxs(0, 0);
+        byte[] user = generate(version, 0, code -> {
+            code.visitFieldInsn(GETSTATIC, "Holder", "COUNTER", "L" + counter + ";");
+            code.visitMethodInsn(INVOKEVIRTUAL, counter, "incrementAndGet", "()I", false);
+            code.visitFieldInsn(PUTSTATIC, NAME, "count", "I");
+        });
+
+        assertEquals("1 at 0s\n1 at 0s", storyOfTwoNodes(Map.of(NAME, user, "Holder", holder.toByteArray())));
     }
 
     @Test
