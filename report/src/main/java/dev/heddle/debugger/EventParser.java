@@ -27,10 +27,10 @@ public final class EventParser {
     private static final String CLIENT = "c1";
     private static final int MAX_LISTED = 8;
 
-    private final Session session;
+    private final DebugSession session;
     private List<PendingItem> pending;
 
-    public EventParser(Session session) {
+    public EventParser(DebugSession session) {
         this.session = session;
     }
 

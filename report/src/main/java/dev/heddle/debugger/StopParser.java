@@ -16,7 +16,7 @@ public final class StopParser {
 
     private StopParser() {}
 
-    public static Stop parse(String text, Session session) {
+    public static Stop parse(String text, DebugSession session) {
         String word = text.indexOf(' ') < 0 ? text : text.substring(0, text.indexOf(' '));
         if (text.equals(VIOLATION)) {
             return new Stop(text, (timeline, step) -> step == timeline.size() && timeline.violation() != null);
@@ -59,7 +59,7 @@ public final class StopParser {
     }
 
     /** Returns a stop at the first step at or after the given time. */
-    private static Stop atTime(String text, Session session) {
+    private static Stop atTime(String text, DebugSession session) {
         if (!session.timed()) {
             throw new DebuggerException("there is no " + text + ": time is not simulated in this schedule");
         }
@@ -68,7 +68,7 @@ public final class StopParser {
                 && (step == 1 || timeline.step(step - 1).nanos() < nanos));
     }
 
-    private static Event event(String line, Session session) {
+    private static Event event(String line, DebugSession session) {
         try {
             Event event = Faults.VOCABULARY.parse(line);
             event.nodes().forEach(session::checkNode);
@@ -79,7 +79,7 @@ public final class StopParser {
     }
 
     /** Checks the syntax of a message kind, which need not have occurred yet. */
-    private static String kind(String text, Session session) {
+    private static String kind(String text, DebugSession session) {
         if (!text.equals(EventShape.kind(text))) {
             throw new DebuggerException("cannot stop at '" + text + "'; write a kind (VoteReply), a condition"
                     + " (n1.term>=2) or an event (crash n2)");
@@ -91,7 +91,7 @@ public final class StopParser {
     }
 
     /** Returns a warning if the stop names a kind or a field that has not appeared yet, or an empty text. */
-    public static String unseen(Stop stop, Session session) {
+    public static String unseen(Stop stop, DebugSession session) {
         Timeline timeline = session.timeline();
         String node = nodeOf(stop.text(), session);
         if (node != null) {
@@ -106,14 +106,14 @@ public final class StopParser {
     }
 
     /** Returns the longest node name before a dot at the beginning of the text, or null. */
-    private static String nodeOf(String text, Session session) {
+    private static String nodeOf(String text, DebugSession session) {
         return session.nodes().stream()
                 .filter(node -> text.startsWith(node + "."))
                 .max(Comparator.comparingInt(String::length))
                 .orElse(null);
     }
 
-    private static String checkedField(String node, String field, Session session) {
+    private static String checkedField(String node, String field, DebugSession session) {
         Set<String> known = session.timeline().fields(node);
         if (!known.isEmpty() && !known.contains(field)) {
             throw new DebuggerException(node + " has no field '" + field + "'" + hint(field, known));

@@ -25,7 +25,7 @@ public final class TestDebugger {
             """;
 
     private final List<String> shown = new ArrayList<>();
-    private final Session session;
+    private final DebugSession session;
     private final Interpreter interpreter;
 
     public TestDebugger(Counters target, String script) {
@@ -41,7 +41,7 @@ public final class TestDebugger {
         Coordinator coordinator =
                 new Coordinator(target, target.invariants(), options.withMaxDeliveries(Long.MAX_VALUE));
         List<Event> events = script.lines().map(Faults.VOCABULARY::parse).toList();
-        session = new Session(coordinator, target, header, events);
+        session = new DebugSession(coordinator, target, header, events);
         interpreter = new Interpreter(session, (style, line) -> shown.add(line));
     }
 
@@ -50,7 +50,7 @@ public final class TestDebugger {
         return new TestDebugger(Counters.upTo(100), CHAIN);
     }
 
-    public Session session() {
+    public DebugSession session() {
         return session;
     }
 

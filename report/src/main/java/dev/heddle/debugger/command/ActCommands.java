@@ -1,8 +1,8 @@
 package dev.heddle.debugger.command;
 
+import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
-import dev.heddle.debugger.Session;
 import dev.heddle.debugger.Stop;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fuzz.FileErrors;
@@ -22,12 +22,12 @@ import java.util.List;
 final class ActCommands {
     private static final int EXPLORED = 50;
 
-    private final Session session;
+    private final DebugSession session;
     private final Presentation view;
     private final MoveCommands moves;
     private long explorations;
 
-    ActCommands(Session session, Presentation view, MoveCommands moves) {
+    ActCommands(DebugSession session, Presentation view, MoveCommands moves) {
         this.session = session;
         this.view = view;
         this.moves = moves;

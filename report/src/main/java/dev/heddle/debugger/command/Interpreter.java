@@ -1,8 +1,8 @@
 package dev.heddle.debugger.command;
 
+import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
-import dev.heddle.debugger.Session;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.Verb;
@@ -17,13 +17,13 @@ import java.util.Set;
 public final class Interpreter {
     private static final int NAME_WIDTH = 26;
 
-    private final Session session;
+    private final DebugSession session;
     private final Presentation view;
     private final ActCommands acts;
     private final List<DebuggerCommand> commands = new ArrayList<>();
     private boolean ended;
 
-    public Interpreter(Session session, Screen screen) {
+    public Interpreter(DebugSession session, Screen screen) {
         this.session = session;
         view = new Presentation(session, screen);
         MoveCommands moves = new MoveCommands(session, view);

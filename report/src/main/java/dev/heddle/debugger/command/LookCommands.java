@@ -1,9 +1,9 @@
 package dev.heddle.debugger.command;
 
+import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
 import dev.heddle.debugger.PendingItem;
-import dev.heddle.debugger.Session;
 import dev.heddle.debugger.TimelineEntry;
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
@@ -16,10 +16,10 @@ final class LookCommands {
     private static final int AROUND = 6;
     private static final String ALL = "all";
 
-    private final Session session;
+    private final DebugSession session;
     private final Presentation view;
 
-    LookCommands(Session session, Presentation view) {
+    LookCommands(DebugSession session, Presentation view) {
         this.session = session;
         this.view = view;
     }

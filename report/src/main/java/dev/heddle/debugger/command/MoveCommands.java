@@ -1,7 +1,7 @@
 package dev.heddle.debugger.command;
 
+import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
-import dev.heddle.debugger.Session;
 import dev.heddle.debugger.Stop;
 import dev.heddle.debugger.StopParser;
 import java.util.ArrayList;
@@ -15,11 +15,11 @@ final class MoveCommands {
             "a field that changes (n1.term), a condition that becomes true (n1.role=Leader, n2.term>=2, n1.log~w7;"
                     + " one of = != < <= > >= ~, where ~ is 'contains'), violation, or a simulated time (12.5s).";
 
-    private final Session session;
+    private final DebugSession session;
     private final Presentation view;
     private final Breakpoints breakpoints = new Breakpoints();
 
-    MoveCommands(Session session, Presentation view) {
+    MoveCommands(DebugSession session, Presentation view) {
         this.session = session;
         this.view = view;
     }
@@ -138,8 +138,8 @@ final class MoveCommands {
         if (session.position() == session.timeline().size()) {
             throw new DebuggerException(session.timeline().size() == 0
                     ? "the execution is empty; add events with 'boot', 'deliver' or 'go' (see 'help')"
-                    : "this is the end (" + Session.ending(session.timeline()) + "); "
-                            + Session.continuationHint(session.timeline()));
+                    : "this is the end (" + DebugSession.ending(session.timeline()) + "); "
+                            + DebugSession.continuationHint(session.timeline()));
         }
     }
 

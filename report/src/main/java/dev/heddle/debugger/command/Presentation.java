@@ -1,6 +1,6 @@
 package dev.heddle.debugger.command;
 
-import dev.heddle.debugger.Session;
+import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.Timeline;
 import dev.heddle.debugger.TimelineEntry;
 import dev.heddle.harness.event.Run;
@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 
 /** Shows the position of a session, and its steps. */
 final class Presentation {
-    private final Session session;
+    private final DebugSession session;
     private final Screen screen;
     /** The session's edit count when the outcome was last shown. */
     private int announced = -1;
 
-    Presentation(Session session, Screen screen) {
+    Presentation(DebugSession session, Screen screen) {
         this.session = session;
         this.screen = screen;
     }
@@ -158,6 +158,7 @@ final class Presentation {
                 + (done == 1 ? " still happens" : " still happen")
                 + (skipped.isEmpty() ? ""
                         : ", " + skipped.size() + " cannot, first '" + skipped.get(0).event().line() + "'")
-                + "; at its end, after step " + session.timeline().size() + ", " + Session.ending(session.timeline()));
+                + "; at its end, after step " + session.timeline().size() + ", "
+                + DebugSession.ending(session.timeline()));
     }
 }

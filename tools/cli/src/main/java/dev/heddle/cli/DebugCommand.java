@@ -3,8 +3,8 @@ package dev.heddle.cli;
 import dev.heddle.cli.console.TerminalConsole;
 import dev.heddle.cli.option.InvariantOption;
 import dev.heddle.cli.option.TargetOptions;
+import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
-import dev.heddle.debugger.Session;
 import dev.heddle.debugger.UnrepeatableException;
 import dev.heddle.debugger.command.Interpreter;
 import dev.heddle.debugger.command.Screen;
@@ -81,7 +81,7 @@ final class DebugCommand extends Subcommand {
                 new Coordinator(opened.target(), opened.target().invariants(opened.invariants()), options)) {
             heartbeat.of(coordinator);
             status().begins("replaying " + subject);
-            Session session = new Session(coordinator, opened.target(), header, events);
+            DebugSession session = new DebugSession(coordinator, opened.target(), header, events);
             session.goTo(at);
             readCommands(session, events.size());
             boolean rejected = session.timeline().outcome() instanceof Outcome.Rejected
@@ -95,7 +95,7 @@ final class DebugCommand extends Subcommand {
         }
     }
 
-    private void readCommands(Session session, int events) {
+    private void readCommands(DebugSession session, int events) {
         status().clear();
         try (TerminalConsole terminal = terminal(session)) {
             Screen screen = terminal != null ? terminal : (style, line) -> output().line(line);
@@ -115,7 +115,7 @@ final class DebugCommand extends Subcommand {
     }
 
     /** Opens the terminal. Returns null if no terminal is available. */
-    private TerminalConsole terminal(Session session) {
+    private TerminalConsole terminal(DebugSession session) {
         try {
             return Environment.hasTerminal() ? new TerminalConsole(session::interrupt) : null;
         } catch (IOException | IllegalStateException e) {
@@ -124,13 +124,13 @@ final class DebugCommand extends Subcommand {
         }
     }
 
-    private void greet(Session session, int events, Screen screen) {
+    private void greet(DebugSession session, int events, Screen screen) {
         Header header = session.header();
         screen.show(Style.TEXT, header.target()
                 + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs()))
                 + ", " + Quantity.of(header.nodes(), "node") + ", " + header.network().id() + ", seed " + header.seed()
                 + (events == 0 ? "; 'boot' starts the nodes, 'help' lists all commands"
-                        : "; at the end, " + Session.ending(session.timeline()) + "; 'help' lists the commands"));
+                        : "; at the end, " + DebugSession.ending(session.timeline()) + "; 'help' lists the commands"));
         long skipped = session.timeline().script().stream()
                 .filter(entry -> !entry.done() && !entry.event().last())
                 .count();

@@ -18,14 +18,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests navigating and editing an execution. */
-class SessionTest {
-    private final Session session = TestDebugger.ofChain().session();
+class DebugSessionTest {
+    private final DebugSession session = TestDebugger.ofChain().session();
 
     private static List<Event> events(String... lines) {
         return List.of(lines).stream().map(Faults.VOCABULARY::parse).toList();
     }
 
-    private static List<String> pending(Session session) {
+    private static List<String> pending(DebugSession session) {
         return session.pending().stream().map(item -> item.event().line()).toList();
     }
 
@@ -113,7 +113,7 @@ class SessionTest {
 
     @Test
     void nothingFollowsAViolation() {
-        Session broken = new TestDebugger(Counters.upTo(2), TestDebugger.CHAIN).session();
+        DebugSession broken = new TestDebugger(Counters.upTo(2), TestDebugger.CHAIN).session();
         assertEquals(7, broken.timeline().size());
         assertEquals("below", broken.timeline().violation().invariant());
         assertEquals(TimelineEntry.NOT_REACHED, broken.timeline().script().get(7).step());
@@ -128,7 +128,7 @@ class SessionTest {
 
     @Test
     void savedScheduleEndsAtTheCurrentStepWithItsOutcome() {
-        Session broken = new TestDebugger(Counters.upTo(2), TestDebugger.CHAIN).session();
+        DebugSession broken = new TestDebugger(Counters.upTo(2), TestDebugger.CHAIN).session();
         broken.goTo(7);
         Schedule whole = broken.saved();
         assertEquals("below", whole.header().violation());
@@ -189,7 +189,7 @@ class SessionTest {
     void nondeterministicTargetIsDetected() {
         int[] made = {0};
         Counters target = new Counters(100, () -> "at" + made[0]++);
-        Session changing = new TestDebugger(target, "boot n1\nboot n2\nfire n1 tick #1\n").session();
+        DebugSession changing = new TestDebugger(target, "boot n1\nboot n2\nfire n1 tick #1\n").session();
         changing.goTo(3);
         assertThrows(UnrepeatableException.class, () -> changing.perform(events("fire n2 tick #1")));
         assertThrows(UnrepeatableException.class, changing::pending);

@@ -40,7 +40,7 @@ import java.util.function.Function;
  * steps before the position must repeat exactly, and the events after it are followed if they are still possible. Only
  * the thread that created the coordinator may use a session; any thread may call {@link #interrupt}.
  */
-public final class Session {
+public final class DebugSession {
     private static final int DEFAULT_SETTLE_MILLIS = 10_000;
 
     private final Coordinator coordinator;
@@ -58,7 +58,7 @@ public final class Session {
      * @param coordinator a coordinator for this session's exclusive use
      * @param header the header of the schedule with the events
      */
-    public Session(Coordinator coordinator, Target target, Header header, List<Event> events) {
+    public DebugSession(Coordinator coordinator, Target target, Header header, List<Event> events) {
         origin = events.isEmpty() ? ScheduleOrigin.WRITTEN : ScheduleOrigin.EDITED;
         this.coordinator = coordinator;
         this.target = target;
