@@ -31,7 +31,7 @@ public enum Fault {
     PARTITION,
     /** A link is cut for good. A majority of the nodes stays connected. */
     SEVER,
-    /** A connection is reset, which loses the messages in flight. */
+    /** A connection is reset, which loses the messages in flight. A TCP connection may also be idle. */
     RESET,
     /** One message takes up to a minute longer. Needs simulated time. */
     DELAY,
@@ -55,7 +55,20 @@ public enum Fault {
     /** A call to a {@link Service} or to the journal takes up to a minute longer, and succeeds. */
     SLOW_SERVICE,
     /** PostgreSQL rejects new connections for up to a minute, because other clients have taken all of them. */
-    TOO_MANY_CONNECTIONS;
+    TOO_MANY_CONNECTIONS,
+    /** A peer accepts a request and never answers, stops reading, or stops in the middle of a reply. */
+    HANG,
+    /**
+     * A connection loses all packets for good, and neither end is told: a connect is never answered, a close is lost,
+     * or a middlebox forgets an idle connection. New connections work.
+     */
+    HALF_OPEN,
+    /** An {@code HttpService} answers 429 or 503, before or after the request has taken effect. */
+    HTTP_ERROR,
+    /** A node has a new IP address after a restart. Needs {@link #CRASH} or {@link #SHUTDOWN}. */
+    NEW_ADDRESS,
+    /** For up to a minute, a node's DNS lookups fail, are slow, or return former addresses. */
+    DNS;
 
     /** Returns the faults that every distributed system should tolerate on the network that the user has chosen. */
     public static Fault[] common(Setup setup) {

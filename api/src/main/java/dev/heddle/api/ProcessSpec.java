@@ -44,6 +44,14 @@ public final class ProcessSpec implements NodeSpec<Object> {
         return with(copy -> copy.files.put(path, Objects.requireNonNull(text, path)));
     }
 
+    /**
+     * Writes a simulated key store of the type PKCS12, for a server that speaks TLS. Its certificate is valid for the
+     * process's host names, and all processes of the scenario trust it.
+     */
+    public ProcessSpec keyStore(String path, String password) {
+        return with(copy -> copy.keyStores.put(path, Objects.requireNonNull(password, "password")));
+    }
+
     /** Adds a host name under which other processes reach this one, such as {@code zk.example.com}. */
     public ProcessSpec host(String hostName) {
         return with(copy -> copy.hosts.add(Objects.requireNonNull(hostName, "hostName")));

@@ -70,7 +70,8 @@ public interface Property {
      */
     static Property staysAvailable(Duration within, Predicate<Object> serves) {
         return DefinedProperty.within(within.multipliedBy(2), scenario -> new Availability(scenario, within,
-                answer -> serves.test(KeptAnswer.in(answer.reply()))));
+                answer -> KeptAnswer.isAbsent(answer.reply()) ? !answer.error()
+                        : serves.test(KeptAnswer.in(answer.reply()))));
     }
 
     /**

@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A query that shows whether an acknowledged command is still in effect.
  *
- * @param query a message, as for {@link Scenario#clientsSend}; it may be sent several times
+ * @param query a message, as for {@link Scenario#clientsSend}; it may be sent several times. For the call of a
+ *     {@link Session}, it is a request such as {@code GET /orders/7}, which is sent with that call's cookies and
+ *     headers, or a {@code Callable} that runs on the client's machine.
  * @param confirms accepts the answers to the query that show the command's effect, even after later commands
  * @see Property#acknowledgedCommandsSurvive
  */

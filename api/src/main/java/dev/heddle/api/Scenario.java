@@ -14,6 +14,7 @@ import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.jvm.service.ServiceProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -212,6 +213,23 @@ public final class Scenario {
         for (Function<Draws, Object> message : messages) {
             definition.clientCommands().add(definition.nodes(), to, (rng, client) -> message.apply(rng));
         }
+        return this;
+    }
+
+    /**
+     * Adds a client that is code, on a machine of its own. The search starts it at random times, and several of its
+     * {@linkplain Session sessions} may overlap. Needs processes.
+     *
+     * <p>An {@link AssertionError} violates {@code client-assertions}. So does an exception before the first fault;
+     * after a fault, an exception only ends the session.
+     *
+     * @param name the name of the machine
+     */
+    public Scenario client(String name, Session.Code code) {
+        definition.addClient(process(name, arguments -> ServiceProcess.serveForever()).with(settings -> {
+            settings.server = true;
+            settings.client = Objects.requireNonNull(code, "code");
+        }));
         return this;
     }
 

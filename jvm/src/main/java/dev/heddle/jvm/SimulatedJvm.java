@@ -74,6 +74,7 @@ public final class SimulatedJvm {
         world.nodes().forEach(node -> machines.add(new SimulatedMachine(this, node)));
         machines.add(new SimulatedMachine(this, null));
         tcp = new TcpNetwork(port, world.nodes());
+        port.impairments().connect(tcp);
         accesses = new SharedAccesses(this);
         races = new RaceReports(port, loader);
         background = new SimulatedProcess(this, null, statics);
@@ -87,7 +88,7 @@ public final class SimulatedJvm {
     private Note.Site siteOfNote() {
         Endpoint owner = SimulatedThread.currentOwner();
         // Most steps of a cluster are Akka's own, and walking their stacks would take seconds.
-        boolean inApplication = owner != null && (!owner.isOnServer() || owner.node().isService())
+        boolean inApplication = owner != null && !owner.isInBlackBox()
                 && (world.cluster().ranApplication() || accesses.notes.hasAny());
         return inApplication ? Frames.site(SimulatedProcess.current()::isApplication) : Note.Site.NONE;
     }

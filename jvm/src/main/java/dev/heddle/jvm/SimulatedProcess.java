@@ -205,7 +205,8 @@ public final class SimulatedProcess {
         loader = own;
     }
 
-    boolean isApplication(String className) {
+    /** Returns true if a class, which is named with dots, belongs to the application or to its scenario. */
+    public boolean isApplication(String className) {
         return loader instanceof RewriterOwner own && own.scope(className) == Scope.APPLICATION;
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.loading;
 
+import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.library.ProjectSettings;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.schedule.ApplicationCode;
@@ -49,8 +50,10 @@ final class Scopes {
     private static ProjectSettings readSettings(ClassPath classPath) {
         ClassPathEntry entry = classPath.find(ProjectSettings.RESOURCE);
         try {
-            return entry == null ? ProjectSettings.DEFAULT
+            ProjectSettings settings = entry == null ? ProjectSettings.DEFAULT
                     : ProjectSettings.parse(entry.read(ProjectSettings.RESOURCE));
+            Impairment.ofTests(settings.network());
+            return settings;
         } catch (IOException | IllegalArgumentException e) {
             throw new LoadingException(ProjectSettings.RESOURCE + " in " + entry.path() + ": " + e.getMessage(), e);
         }

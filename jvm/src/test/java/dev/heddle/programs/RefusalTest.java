@@ -14,7 +14,6 @@ import dev.heddle.jvm.testing.Simulation.Program;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.net.ConnectException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -23,7 +22,6 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
-import java.nio.channels.DatagramChannel;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -43,7 +41,7 @@ import org.objectweb.asm.Opcodes;
 @ExtendWith(Rewritten.class)
 class RefusalTest {
     private static final String SOCKET =
-            "opened a socket that is asynchronous or not TCP, which Heddle does not simulate";
+            "opened a socket that is asynchronous, or neither TCP nor UDP, which Heddle does not simulate";
 
     private static void assertRefused(String what, Program program) {
         String story = story(() -> {
@@ -70,9 +68,7 @@ class RefusalTest {
 
     @Test
     void socketsThatAreNotSimulated() {
-        assertDenied(SOCKET, SocketException.class, () -> new DatagramSocket().close());
         assertDenied(SOCKET, SocketException.class, () -> SocketChannel.open(StandardProtocolFamily.UNIX));
-        assertDenied(SOCKET, SocketException.class, () -> DatagramChannel.open());
         assertDenied(SOCKET, SocketException.class, () -> AsynchronousSocketChannel.open());
         assertDenied(SOCKET, SocketException.class, () -> AsynchronousServerSocketChannel.open());
     }

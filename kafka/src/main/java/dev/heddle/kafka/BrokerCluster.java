@@ -44,7 +44,9 @@ public final class BrokerCluster implements KafkaBrokers {
     public void run(int broker) throws Exception {
         SimulatedProcess process = SimulatedProcess.current();
         var words = new ProtocolWords(this::nameOf, this::acknowledged, process.node().name());
-        process.jvm().tcp().tap(process.node(), () -> new Conversation(process.jvm(), acknowledgements, words));
+        if (layout.tlsHosts().isEmpty()) {
+            process.jvm().tcp().tap(process.node(), () -> new Conversation(process.jvm(), acknowledgements, words));
+        }
         start(broker);
         if (!hasTopics && running().count() == processes.length) {
             processes[broker].createTopics();
@@ -68,7 +70,7 @@ public final class BrokerCluster implements KafkaBrokers {
     }
 
     @Override
-    public void produce(int broker, Produce command, Consumer<Object> answer) {
+    public void produce(int broker, Produce.WithHeaders command, Consumer<Object> answer) {
         processes[broker].produce(command, result -> {
             if (result instanceof KafkaRecord record) {
                 acknowledgements.add(record);

@@ -6,13 +6,13 @@ import dev.heddle.api.kafka.KafkaRecord;
 import dev.heddle.api.kafka.Produce;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.tls.Certificates;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -33,7 +34,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.LeaderAndIsr;
 import org.apache.kafka.metadata.MetadataCache;
@@ -47,6 +48,9 @@ final class BrokerProcess {
     private static final String CLUSTER_ID = "HeddleKafkaClusterId0A";
     /** A port that no application gives its brokers. */
     private static final int CONTROLLER_PORT = 793;
+    /** The port of the brokers' own clients, if the application's port needs TLS. */
+    private static final int INTERNAL_PORT = 794;
+    private static final String KEY_STORE = "/tmp/kafka.p12";
     private static final int MAX_REPLICAS = 3;
 
     /** The settings that make a broker cheap to start and to run. They do not change what it promises to clients. */
@@ -72,12 +76,13 @@ final class BrokerProcess {
     private final String address;
     private final KafkaRaftServer server;
     private final BrokerServer broker;
-    private KafkaProducer<String, String> producer;
+    private KafkaProducer<byte[], byte[]> producer;
 
     /** Starts the broker with an index in the calling process, and waits until it serves clients. */
     BrokerProcess(KafkaBrokers.Layout layout, int index) throws Exception {
         this.layout = layout;
-        address = name() + ":" + layout.addresses().get(index).getPort();
+        address =
+                name() + ":" + (layout.tlsHosts().isEmpty() ? layout.addresses().get(index).getPort() : INTERNAL_PORT);
         // Kafka does not start in the Turkish locale, which the audit uses.
         Locale.setDefault(Locale.US);
         KafkaConfig config = KafkaConfig.fromProps(settings(index), false);
@@ -127,8 +132,24 @@ final class BrokerProcess {
         // Otherwise a controller without a leader asks itself for one, in a loop that takes almost no virtual time.
         settings.put("controller.quorum.bootstrap.servers", all.stream().filter(other -> other != all.get(index))
                 .map(other -> other.getHostString() + ":" + CONTROLLER_PORT).collect(Collectors.joining(",")));
+        if (!layout.tlsHosts().isEmpty()) {
+            addTls(settings, all.get(index).getPort());
+        }
         settings.putAll(layout.overrides());
         return settings;
+    }
+
+    private void addTls(Properties settings, int port) throws IOException {
+        Files.createDirectories(Path.of(KEY_STORE).getParent());
+        Files.write(Path.of(KEY_STORE), Certificates.keyStore(layout.tlsHosts(), CLUSTER_ID));
+        settings.load(new StringReader("""
+                listeners=SSL://:%s,PLAINTEXT://:%s,CONTROLLER://%s:%s
+                advertised.listeners=SSL://%3$s:%1$s,PLAINTEXT://%3$s:%2$s
+                listener.security.protocol.map=SSL:SSL,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
+                ssl.keystore.type=PKCS12
+                ssl.keystore.location=%5$s
+                ssl.keystore.password=%6$s
+                """.formatted(port, INTERNAL_PORT, name(), CONTROLLER_PORT, KEY_STORE, CLUSTER_ID)));
     }
 
     void createTopics() throws InterruptedException {
@@ -146,18 +167,17 @@ final class BrokerProcess {
     }
 
     /** Sends a record, and passes on the stored record or an exception. */
-    void produce(Produce command, Consumer<Object> answer) {
+    void produce(Produce.WithHeaders command, Consumer<Object> answer) {
         if (producer == null) {
-            producer = new KafkaProducer<>(clientSettings(), new StringSerializer(), new StringSerializer());
+            producer = new KafkaProducer<>(clientSettings(), new ByteArraySerializer(), new ByteArraySerializer());
         }
-        producer.send(new ProducerRecord<>(command.topic(), command.key(), command.value()),
-                (stored, failure) -> answer.accept(failure != null ? failure : new KafkaRecord(
-                        stored.topic(), stored.partition(), stored.offset(), text(command.key()),
-                        text(command.value()))));
-    }
-
-    private static String text(String sent) {
-        return sent == null ? null : KafkaRecord.text(sent.getBytes(StandardCharsets.UTF_8));
+        Produce plain = command.produce();
+        var record =
+                new ProducerRecord<>(plain.topic(), KafkaRecord.bytes(plain.key()), KafkaRecord.bytes(plain.value()));
+        new TreeMap<>(command.headers()).forEach((name, text) -> record.headers().add(name, KafkaRecord.bytes(text)));
+        producer.send(record, (stored, failure) -> answer.accept(failure != null ? failure
+                : new KafkaRecord(stored.topic(), stored.partition(), stored.offset(), KafkaRecord.text(record.key()),
+                        KafkaRecord.text(record.value()), PartitionLog.textsOf(record.headers().toArray()))));
     }
 
     void awaitShutdown() {

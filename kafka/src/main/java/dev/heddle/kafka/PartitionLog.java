@@ -7,12 +7,15 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.ControlRecordType;
 import org.apache.kafka.common.record.MemoryRecords;
 import org.apache.kafka.common.record.RecordBatch;
@@ -96,8 +99,14 @@ final class PartitionLog {
         batch.forEach(record -> records.add(new KafkaRecord(place.topic(), place.partition(),
                 baseOffset + record.offset() - batch.baseOffset(),
                 KafkaRecord.text(Utils.toNullableArray(record.key())),
-                KafkaRecord.text(Utils.toNullableArray(record.value())))));
+                KafkaRecord.text(Utils.toNullableArray(record.value())), textsOf(record.headers()))));
         return records;
+    }
+
+    static Map<String, String> textsOf(Header[] headers) {
+        Map<String, String> texts = new TreeMap<>();
+        Stream.of(headers).forEach(header -> texts.put(header.key(), KafkaRecord.text(header.value())));
+        return Collections.unmodifiableMap(texts);
     }
 
     String leader() {

@@ -5,14 +5,17 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.kafka.Kafka;
 import dev.heddle.api.kafka.Produce;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -135,6 +138,30 @@ final class KafkaScenarios {
             producer("compression.type", codec).send(new ProducerRecord<>("orders", codec));
             Thread.sleep(Long.MAX_VALUE);
         }).uses(kafka).rounds(1).runsFor(Duration.ofSeconds(5)).check(kafka.published("orders", RECOVERY, s -> codecs));
+    }
+
+    /** A consumer reads the bytes and the header of each record through TLS. */
+    static Scenario encrypted() {
+        var kafka = Kafka.at(ADDRESS).topic("orders", 1).tls();
+        var invoices = Scenario.standIn(Invoices.class, () -> new InvoiceList(new ArrayList<>()));
+        return Scenario.processes(1, () -> describe(invoices.client())).uses(kafka).rounds(1)
+                .clientsSend(kafka.servers(),
+                        rng -> Produce.ofBytes("orders", null, new byte[] {0, -1}).header("trace", "t1"))
+                .runsFor(Duration.ofSeconds(5))
+                .eventually("all-read", RECOVERY, s -> s.of(invoices).all().size() == kafka.records("orders").size()
+                        && s.of(invoices).all().stream().allMatch("[0, -1] t1"::equals));
+    }
+
+    private static void describe(Invoices invoices) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", ADDRESS, "security.protocol", "SSL",
+                "group.id", "billing", "auto.offset.reset", "earliest");
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer())) {
+            consumer.subscribe(List.of("orders"));
+            while (true) {
+                consumer.poll(Duration.ofSeconds(5)).forEach(record -> invoices.add(Arrays.toString(record.value())
+                        + " " + new String(record.headers().lastHeader("trace").value(), StandardCharsets.UTF_8)));
+            }
+        }
     }
 
     /** A producer sends a record each second to three brokers, which get all faults. */

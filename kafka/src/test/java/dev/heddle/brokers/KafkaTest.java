@@ -66,6 +66,11 @@ class KafkaTest {
     }
 
     @Test
+    void aRecordKeepsItsBytesAndHeadersThroughTls() {
+        Heddle.settings().seed(1).executions(2).check(KafkaScenarios::encrypted);
+    }
+
+    @Test
     @Tag("story")
     void aStorySpeaksOfRecordsAndRebalances() throws Exception {
         FINDS.tells("repeats", "fetches \"o1\"", "in a rebalance");

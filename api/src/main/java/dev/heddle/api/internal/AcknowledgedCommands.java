@@ -112,6 +112,8 @@ public record AcknowledgedCommands(Definition scenario,
                 ClientEvent event = events.get(seen);
                 if (!(event instanceof ClientEvent.Answered answer)) {
                     sent(event);
+                } else if (KeptAnswer.isAbsent(answer.reply())) {
+                    queryFailed(answer);
                 } else if (commands.containsKey(event.operation())) {
                     commandAnswered(commands.get(event.operation()), answer.reply());
                 } else {
@@ -125,7 +127,7 @@ public record AcknowledgedCommands(Definition scenario,
             if (reading) {
                 unconfirmed.stream().filter(open -> open.query.text().equals(event.text()))
                         .forEach(open -> open.attempts.set(event.operation()));
-            } else if (!event.client().equals(Workload.PROBER)) {
+            } else if (!event.client().equals(Workload.PROBER) && !event.begins(ClientEvent.Role.SESSION)) {
                 commands.put(event.operation(), event);
             }
         }
@@ -138,12 +140,26 @@ public record AcknowledgedCommands(Definition scenario,
                 Unconfirmed open = new Unconfirmed();
                 open.command = command;
                 open.acknowledgement = answer.text();
-                String query = syntax.queryText(readBack.query(), command.text());
-                open.query = new Query(command.client(), receivers(query, command), query);
+                open.query = query(readBack.query(), command);
                 open.confirms = readBack.confirms();
                 acknowledged.add(open);
                 unconfirmed.add(open);
             }
+        }
+
+        /** Returns the query for a command. That for the call of a session runs on the client's machine. */
+        private Query query(Object query, ClientEvent command) {
+            if (command.begins(ClientEvent.Role.CALL)) {
+                return new Query(Workload.PROBER, List.of(scenario.nodes().get(command.node())),
+                        scenario.commands.calls().addQuery(command.operation(), query));
+            }
+            String text = scenario.commands.queryText(query, command.text());
+            return new Query(command.client(), receivers(text, command), text);
+        }
+
+        private void queryFailed(ClientEvent.Answered failure) {
+            unconfirmed.stream().filter(open -> open.attempts.get(failure.operation()))
+                    .forEach(open -> open.lastAnswer = failure.text());
         }
 
         /** Returns the nodes for a query. Prefers nodes that accept the command, above all the node that got it. */
@@ -152,8 +168,13 @@ public record AcknowledgedCommands(Definition scenario,
             List<String> nodes = new ArrayList<>(scenario.nodes());
             Collections.rotate(nodes, -command.node());
             List<String> forQuery =
-                    preferring(nodes, node -> all.addresses(node) && scenario.commands.isLikelyReceiver(query, node));
+                    preferring(nodes, node -> all.addresses(node) && !isClient(node)
+                            && scenario.commands.isLikelyReceiver(query, node));
             return preferring(forQuery, scenario.receiversLike(command)::contains);
+        }
+
+        private boolean isClient(String node) {
+            return scenario.hasClients() && scenario.process(scenario.nodes().indexOf(node)).client != null;
         }
 
         private static List<String> preferring(List<String> nodes, Predicate<String> preferred) {

@@ -105,14 +105,21 @@ public record Availability(Definition scenario, Duration limit,
                 ClientEvent event = events.get(seen);
                 if (event instanceof ClientEvent.Answered answer) {
                     answered(repetitions.get(answer.operation()), answer);
+                } else if (event.begins(ClientEvent.Role.CALL)) {
+                    // A session is repeated as a whole, because its calls depend on each other.
+                    continue;
                 } else if (repeating) {
                     repetitions.put(event.operation(), event.text());
-                } else if (!event.client().equals(Workload.PROBER)) {
+                } else if (!event.client().equals(Workload.PROBER) && !isReadBack(event)) {
                     commands.putIfAbsent(event.text(), event);
                     unconfirmed.putIfAbsent(event.text(), event);
                 }
             }
             return unconfirmed.values();
+        }
+
+        private boolean isReadBack(ClientEvent event) {
+            return scenario.commands.calls().get(event.text()) instanceof SessionCalls.Query;
         }
 
         /** @param command the text of a repetition, or null if the answer belongs to another command */
@@ -161,11 +168,17 @@ public record Availability(Definition scenario, Duration limit,
         public Violation unmet(Cluster cluster) {
             return unconfirmed(cluster).stream().filter(command -> repetitions.containsValue(command.text()))
                     .findFirst()
-                    .map(command -> Violation.of(id(), List.of(), errors.containsKey(command.text())
-                            ? "no node serves " + command.text() + " in the end; the last answer is "
-                                    + errors.get(command.text())
-                            : "no node answers " + command.text() + " in the end"))
-                    .orElse(null);
+                    .map(command -> Violation.of(id(), List.of(), describe(command, cluster))).orElse(null);
+        }
+
+        private String describe(ClientEvent command, Cluster cluster) {
+            String error = errors.get(command.text());
+            if (command.begins(ClientEvent.Role.SESSION)) {
+                return "a session of " + cluster.name(command.node()) + " does not succeed in the end; "
+                        + (error == null ? "it still waits" : "its result is " + error);
+            }
+            return error == null ? "no node answers " + command.text() + " in the end"
+                    : "no node serves " + command.text() + " in the end; the last answer is " + error;
         }
     }
 }

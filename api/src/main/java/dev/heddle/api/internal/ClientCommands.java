@@ -29,6 +29,7 @@ public final class ClientCommands {
     private BiFunction<Draws, Client, ?> probe;
     /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
     private Commands commands;
+    private final SessionCalls calls = new SessionCalls();
     private Client nobody;
     private CommandText copies;
 
@@ -123,9 +124,13 @@ public final class ClientCommands {
         return Hooks.call("Commands.sends", () -> commands.sends(text, node));
     }
 
-    /** Returns the message for the text of a command. */
+    public SessionCalls calls() {
+        return calls;
+    }
+
+    /** Returns the message for the text of a command, or the request of a session's call. */
     Object command(String text) {
-        return commands.message(text, nobody);
+        return calls.get(text) != null ? calls.get(text) : commands.message(text, nobody);
     }
 
     /** Returns the text of a query that checks a command. */
@@ -166,6 +171,10 @@ public final class ClientCommands {
     }
 
     private String text(Object answer) {
+        if (answer instanceof HttpAnswer http && commands instanceof DrawnCommands) {
+            // Headers would make each line long, and differ between equal answers.
+            return "HttpAnswer[status=" + http.status() + ", body=" + CommandText.quote(http.body()) + "]";
+        }
         return commands == null
                 ? String.valueOf(answer)
                 : Hooks.call("Commands.response", () -> commands.response(answer));

@@ -16,6 +16,7 @@ import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Preferences;
+import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
@@ -40,6 +41,10 @@ import java.util.stream.Stream;
 /** The settings that a {@link Scenario} collects. The scenario writes the fields, and the system reads them. */
 public final class Definition {
     private static final int DEFAULT_CLIENTS = 2;
+    /** The default number of commands if some of them are sessions, each of which makes several calls. */
+    private static final int DEFAULT_SESSIONS = 12;
+    private static final int MAX_SESSION_SEED = 999_999;
+    private static final int MAX_SESSION_STEPS = 8;
     private static final int ROUNDS_WITH_SERVERS = 3;
 
     /** The default length for processes. It is a time, because heartbeats would use up a limit on deliveries. */
@@ -146,6 +151,26 @@ public final class Definition {
         setNodes(Stream.concat(specs.stream(), Stream.of(server)).toList());
     }
 
+    /** Adds the machine of a client that is code, and the commands that start its sessions. */
+    public void addClient(ProcessSpec machine) {
+        if (!hasProcesses()) {
+            throw new IllegalArgumentException("the client '" + machine + "' needs nodes that are processes; create"
+                    + " the scenario with Scenario.processes(…)");
+        } else if (machine.name().matches("c[0-9]+")) {
+            throw new IllegalArgumentException("the name '" + machine + "' is reserved; give the client another one");
+        } else if (!hasClients()) {
+            invariants.add(new ClientAssertions());
+        }
+        addServer(machine);
+        commands.add(names, List.of(machine), (draws, client) -> new SessionPlan(draws.between(1, MAX_SESSION_SEED),
+                IntStream.rangeClosed(1, draws.between(1, MAX_SESSION_STEPS)).boxed().toList()).text());
+    }
+
+    /** Returns true if the scenario has a client that is code. */
+    public boolean hasClients() {
+        return hasProcesses() && specs.stream().anyMatch(node -> ProcessSettings.of(node).client != null);
+    }
+
     /** Returns the nodes that are not servers. */
     public List<NodeSpec<?>> application() {
         return specs.stream().filter(node -> !ProcessSettings.isServer(node)).toList();
@@ -234,7 +259,8 @@ public final class Definition {
     /** Returns the node that got a command, and the other nodes that the scenario certainly allows for it. */
     List<String> receiversLike(ClientEvent command) {
         String got = names.get(command.node());
-        return names.stream().filter(node -> node.equals(got) || commands.canRedirect(command.text(), got, node))
+        return names.stream().filter(node -> node.equals(got)
+                || command.begins(ClientEvent.Role.COMMAND) && commands.canRedirect(command.text(), got, node))
                 .toList();
     }
 
@@ -260,7 +286,8 @@ public final class Definition {
     public Preferences preferences() {
         boolean live = invariants.stream().anyMatch(invariant -> invariant.within() != null);
         double share = settleShare != null ? settleShare : live ? 1 : Preferences.DEFAULT.settleShare();
-        return new Preferences(timing, maxCommands, weights, maxClockSkew, share, limits.withRounds(rounds()),
+        int most = maxCommands < 0 && hasClients() ? DEFAULT_SESSIONS : maxCommands;
+        return new Preferences(timing, most, weights, maxClockSkew, share, limits.withRounds(rounds()),
                 hasProcesses() ? CLUSTER_REACTION : Preferences.DEFAULT.reaction());
     }
 
@@ -268,9 +295,8 @@ public final class Definition {
         if (rounds != null && rounds > 1 && !timing.simulated()) {
             throw new IllegalArgumentException("rounds need simulated time; remove rounds(…) or asynchronous()");
         }
-        boolean startsSlowly =
-                specs.stream()
-                        .anyMatch(node -> ProcessSettings.isServer(node) && ProcessSettings.of(node).service == null);
+        boolean startsSlowly = specs.stream().filter(ProcessSettings::isServer).map(ProcessSettings::of)
+                .anyMatch(server -> server.service == null && server.client == null);
         return rounds != null ? rounds : startsSlowly ? ROUNDS_WITH_SERVERS : 1;
     }
 

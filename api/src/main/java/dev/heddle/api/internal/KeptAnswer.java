@@ -35,9 +35,18 @@ public abstract sealed class KeptAnswer {
      * @throws HookError if a needed copy is impossible
      */
     public static Object in(Reply reply) {
+        if (reply.value() instanceof SessionEnd end) {
+            return end.thrown() != null ? end.thrown() : in(end.last());
+        }
         KeptAnswer kept = (KeptAnswer) reply.value();
         // An error with an exception cannot be copied. A property treats the original as an answer of an unknown class.
         return reply.error() && kept instanceof OfOtherVersion ? kept.original : kept.as(Object.class);
+    }
+
+    /** Returns true if the reply is the exception of a session or of one of its calls, or a session without calls. */
+    public static boolean isAbsent(Reply reply) {
+        return reply.value() instanceof SessionEnd end ? end.thrown() != null || end.last() == null
+                || isAbsent(end.last()) : reply.value() instanceof Throwable;
     }
 
     /** Returns true if the answer has a type, or another version of that type. */

@@ -31,8 +31,7 @@ public final class ModelSpec<S> implements SequentialSpec<S> {
         if (messages.size() > MAX_KNOWN) {
             messages.clear();
         }
-        Object message = messages.computeIfAbsent(
-                command, text -> scenario.commands().message(text, scenario.commands.nobody()));
+        Object message = messages.computeIfAbsent(command, scenario.commands::command);
         ClientCommands.requireFit(answer);
         return model.step(state, message, answer);
     }

@@ -4,6 +4,7 @@ import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.api.Program;
+import dev.heddle.api.Session;
 import dev.heddle.api.internal.reflection.Internals;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -28,6 +29,10 @@ public final class ProcessSettings {
     /** The code that starts the process, or null for the main method of the {@link #program}. */
     public ApplicationMain.WithArguments main;
     public boolean server;
+    /** The code of a client, whose machine counts as a server; null for other processes. */
+    public Session.Code client;
+    /** The passwords of the key stores that the machine has from the beginning, by their paths. */
+    public final Map<String, String> keyStores = new TreeMap<>();
     /** The unresolved address of a server that is a service, or null. */
     public InetSocketAddress service;
     /** Heddle's own code within a ready-made server, or null. */
@@ -61,6 +66,8 @@ public final class ProcessSettings {
         copy.old = old;
         copy.main = main;
         copy.server = server;
+        copy.client = client;
+        copy.keyStores.putAll(keyStores);
         copy.service = service;
         copy.companion = companion;
         return copy;

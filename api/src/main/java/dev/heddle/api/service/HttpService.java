@@ -11,8 +11,11 @@ import java.util.function.Supplier;
  * An HTTP server on a node of its own. The application calls it with its real client. Needs processes.
  *
  * <p>Each request and each response is an event. {@link Fault#SLOW_SERVICE} delays such an event. {@link Fault#SERVICE}
- * resets the connection instead, either before the service has seen the request or after it has carried it out. The
- * factories throw an {@link IllegalArgumentException} unless the URL is like {@code http://payments:8080}.
+ * resets the connection instead, either before the service has seen the request or after it has carried it out.
+ * {@link Fault#HTTP_ERROR} answers 429 or 503 instead.
+ *
+ * <p>An {@code https} URL is served with a certificate that all processes of the scenario trust. The factories throw an
+ * {@link IllegalArgumentException} unless the URL is like {@code http://payments:8080}.
  *
  * @param <S> the handler, which holds the state of the service
  */

@@ -27,7 +27,7 @@ class HostileActorsTest {
             interrupts all threads                        0
             interrupts its thread group                   0
             takes away the class loader                   0
-            opens a UDP socket                            13  n opened a socket that is asynchronous or not TCP, which H
+            opens a UDP socket                            0
             starts threads without end                    0
             enters a monitor that a thread holds          0
             sleeps for ever                               0

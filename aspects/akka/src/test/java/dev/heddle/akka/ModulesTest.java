@@ -74,7 +74,7 @@ class ModulesTest {
     @CsvSource({
         "cluster,  'n1 used Akka Cluster, but the scenario is not a cluster'",
         "sharding, 'n1 used Akka Cluster, but the scenario is not a cluster'",
-        "sockets,  'n1 used TCP or DNS, but the nodes of this scenario share one actor system'"
+        "sockets,  'n1 used TCP, UDP or DNS, but the nodes of this scenario share one actor system'"
     })
     void extensionsThatReachOutsideAreRefusedEachTime(String caseName, String refusal) {
         try (Rig rig = Rig.of(all, "Modules", caseName)) {

@@ -18,7 +18,7 @@ public record Caveats(Set<Remark> remarks) {
 
     private static final int MAX_NAMED = 3;
 
-    /** Returns at most three lines: on replaced and refused things, on preemption, and on properties. */
+    /** Returns at most four lines: on replaced and refused things, on preemption, on properties, and on the network. */
     public List<String> notCovered() {
         return notCovered(Integer.MAX_VALUE);
     }
@@ -35,7 +35,9 @@ public record Caveats(Set<Remark> remarks) {
         return Stream.of(String.join("; ", outside),
                 clause("races within %s; to preempt their code, add include=PACKAGE to " + ProjectSettings.RESOURCE,
                         Topic.NOT_PREEMPTED.textsIn(remarks), named),
-                clause("%s", unseen, named)).filter(line -> !line.isEmpty()).toList();
+                clause("%s", unseen, named),
+                clause("on the network: %s; see docs/network.md", NetworkBehavior.limits(remarks), Integer.MAX_VALUE))
+                .filter(line -> !line.isEmpty()).toList();
     }
 
     private static String clause(String form, List<String> items, int named) {

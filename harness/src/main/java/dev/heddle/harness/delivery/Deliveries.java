@@ -51,6 +51,9 @@ public final class Deliveries {
         } else {
             pendingEvents.network().remove((Message) pending);
         }
+        if (pending instanceof Packet packet) {
+            context.deviations().beforeArrival(packet);
+        }
         advanceTo(pending);
         run(pending, null);
     }

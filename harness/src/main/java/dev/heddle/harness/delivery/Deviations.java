@@ -50,6 +50,11 @@ public final class Deviations {
          * @param shared true if others are known to touch the same memory
          */
         boolean preempts(String place, boolean shared);
+
+        /** May impair a packet. Returns the event that does the same from the beginning of a replay, or null. */
+        default Event impair(Packet packet) {
+            return null;
+        }
     }
 
     Deviations() {}
@@ -83,6 +88,14 @@ public final class Deviations {
     /** Returns the deviations that the search has chosen. A replay of them at time 0 repeats the execution. */
     public List<Event> chosen() {
         return List.copyOf(chosen);
+    }
+
+    /** Lets a search {@linkplain Chooser#impair impair} the packet that arrives next. */
+    public void beforeArrival(Packet packet) {
+        Event fault = chooser == null ? null : chooser.impair(packet);
+        if (fault != null) {
+            chosen.add(fault);
+        }
     }
 
     public void plan(Postpone event) {

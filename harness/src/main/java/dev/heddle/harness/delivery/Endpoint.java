@@ -79,6 +79,11 @@ public final class Endpoint {
         inContainer = true;
     }
 
+    /** Returns true if the endpoint belongs to a container, or to another {@linkplain Node#isBlackBox black box}. */
+    public boolean isInBlackBox() {
+        return inContainer || node() != null && node().isBlackBox();
+    }
+
     /** Returns true if the endpoint belongs to a {@linkplain Node#isServer server}, which may be in a container. */
     public boolean isOnServer() {
         return inContainer || node() != null && node().isServer();

@@ -74,6 +74,11 @@ public final class FailureTracker {
         faultFree = false;
     }
 
+    /** Records that a fault may happen at any step of the execution. */
+    public void expectFaults() {
+        faultFree = false;
+    }
+
     /** Returns true if nothing was lost and no action was a fault. */
     public boolean faultFree() {
         return faultFree;

@@ -33,6 +33,7 @@ public final class Network {
     /** The state of each link, by the indexes of its nodes. */
     private final LinkState[][] links;
     private final List<Channel> channels = new ArrayList<>();
+    private final Impairments impairments;
     private Channel[] active = new Channel[32];
     private int activeCount;
     private int cuts;
@@ -42,6 +43,7 @@ public final class Network {
 
     public Network(NetworkKind kind, int nodes, LongSupplier clock) {
         this.clock = clock;
+        impairments = new Impairments(clock);
         cutNanos = new long[nodes][nodes];
         fifo = kind == NetworkKind.FIFO;
         links = new LinkState[nodes][nodes];
@@ -49,6 +51,7 @@ public final class Network {
 
     void clear() {
         channels.clear();
+        impairments.clear();
         Arrays.fill(active, 0, activeCount, null);
         activeCount = 0;
         messageCount = -1;
@@ -62,6 +65,10 @@ public final class Network {
     /** Returns true if messages between two actors stay in order and are not lost. */
     public boolean keepsOrder() {
         return fifo;
+    }
+
+    public Impairments impairments() {
+        return impairments;
     }
 
     /** Returns the oldest message that can be delivered now, or null. */
@@ -195,6 +202,8 @@ public final class Network {
         if (from != to && !isCut(from, to)) {
             links[from.index()][to.index()] = LinkState.CUT;
             cuts++;
+            from.host().loseContact();
+            to.host().loseContact();
             cutNanos[from.index()][to.index()] = clock.getAsLong();
             lose(from.index(), to.index(), message -> !message.isRetransmitted());
         }

@@ -9,12 +9,14 @@ public final class Node {
     private final int index;
     private final NodeDisk disk = new NodeDisk();
     private final NodeRandom random = new NodeRandom();
+    private final NetworkHost host = new NetworkHost();
     private Endpoint endpoint;
     private int incarnation;
     private boolean up;
     private boolean reserved;
     private boolean server;
     private boolean service;
+    private boolean client;
     private AppVersion deployed = AppVersion.ONLY;
     private AppVersion version = AppVersion.ONLY;
     private Object handle;
@@ -108,6 +110,29 @@ public final class Node {
     public void markAsService() {
         server = true;
         service = true;
+    }
+
+    /**
+     * Returns true if the node is the machine of a client that is code. It counts as a server, because it is not a part
+     * of the application. Only faults of the network hit it.
+     */
+    public boolean isClient() {
+        return client;
+    }
+
+    /** Makes the node {@linkplain #isClient a client} for all executions. */
+    public void markAsClient() {
+        server = true;
+        client = true;
+    }
+
+    /** Returns true for a server whose start is costly, and whose inner work explanations omit, such as a broker. */
+    public boolean isBlackBox() {
+        return server && !service && !client;
+    }
+
+    public NetworkHost host() {
+        return host;
     }
 
     /** Returns true if a fault has taken the free connections of the node's server in this execution. */
@@ -253,6 +278,7 @@ public final class Node {
         busyUntilNanos = 0;
         skewNanos = 0;
         disk.wipe();
+        host.wipe();
         random.reset(seed, index, 0);
     }
 

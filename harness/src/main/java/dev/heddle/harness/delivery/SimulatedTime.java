@@ -165,7 +165,9 @@ public final class SimulatedTime extends TimeModel {
             node.slowCallNanos = 0;
             node.failingCall(0);
             node.fullUntilNanos(0);
+            node.host().breakDns(null, 0);
         }
+        network.impairments().stopFaults();
         network.dueBy(context.nowNanos() + latencies.longestNanos());
         for (Pending pending : ready) {
             pending.dueNanos = Math.min(pending.dueNanos, context.nowNanos() + LatencyDraws.LONGEST_TURN_NANOS);

@@ -3,6 +3,8 @@ package dev.heddle.harness.fault;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Escapes;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.List;
@@ -28,7 +30,18 @@ public record Command(String client, String node, String text) implements Extern
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return client + " asks " + node + " to " + shown.apply(text);
+        return startsSession() ? node + " begins a session" : client + " asks " + node + " to " + shown.apply(text);
+    }
+
+    /** Returns true if the receiver is a client that is code, and runs that code. */
+    public boolean startsSession() {
+        return SessionPlan.parse(text).isPresent();
+    }
+
+    @Override
+    public List<Event> milderForms() {
+        return SessionPlan.parse(text).stream().flatMap(plan -> plan.simpler().stream())
+                .<Event>map(simpler -> new Command(client, node, simpler.text())).toList();
     }
 
     @Override

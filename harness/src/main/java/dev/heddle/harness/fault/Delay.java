@@ -1,5 +1,6 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
@@ -40,7 +41,8 @@ public record Delay(String from, String to, long micros) implements ExternalActi
             return new Delay(from, to, roundMicros(rng.nextLogUniform(SHORTEST_MICROS, longest)));
         }
     };
-    public static final FaultKind KIND = new FaultKind("delay", new Verb("delay n1 -> n2 4.2s", Delay::read), MOVE);
+    public static final FaultKind KIND =
+            new FaultKind("delay", new Verb("delay n1 -> n2 4.2s", Delay::read), MOVE).with(Impairment.TRICKLE);
 
     private static Event read(Form form, String rest) {
         int space = rest.lastIndexOf(' ');

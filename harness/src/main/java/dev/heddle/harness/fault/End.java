@@ -1,5 +1,6 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.replay.LastEvent;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;

@@ -45,12 +45,17 @@ public final class Faults {
             Outage.KIND,
             ScaleOut.KIND,
             Shutdown.Upgrade.KIND,
-            ServiceFault.TooManyConnections.KIND);
+            ServiceFault.TooManyConnections.KIND,
+            NetworkFault.HANG,
+            NetworkFault.HALF_OPEN,
+            NetworkFault.HTTP_ERROR,
+            NewAddress.KIND,
+            DnsFault.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
             Stream.of(Command.VERB, Settle.VERB, Settle.NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,
                     Postpone.VERB),
-            ALL.stream().flatMap(kind -> kind.verbs().stream()))
+            Stream.concat(ALL.stream().flatMap(kind -> kind.verbs().stream()), NetworkFault.VERBS.stream()))
             .toList());
 
     /** The parsers of all events that a schedule can contain. */
@@ -95,9 +100,7 @@ public final class Faults {
 
     /** Returns the fault that a move belongs to, by the move's name; empty if the move is not a fault. */
     public static Optional<FaultKind> ofMove(String name) {
-        return ALL.stream()
-                .filter(kind -> kind.moves().stream().anyMatch(move -> move.name().equals(name)))
-                .findFirst();
+        return ALL.stream().filter(kind -> kind.weightNames().contains(name)).findFirst();
     }
 
     /** Returns the names of the faults that have acted in an execution of a search, which has ended. */
@@ -105,7 +108,7 @@ public final class Faults {
         Set<String> chosen = world.history().faultMoves();
         SortedSet<String> acted = new TreeSet<>();
         for (FaultKind kind : world.faultFree() ? List.<FaultKind>of() : ALL) {
-            if (kind.moves().stream().anyMatch(move -> chosen.contains(move.name())) && kind.canHaveActed(world)) {
+            if (kind.weightNames().stream().anyMatch(chosen::contains) && kind.canHaveActed(world)) {
                 acted.add(kind.id());
             }
         }

@@ -5,6 +5,7 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
+import dev.heddle.harness.replay.LinkAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;

@@ -3,6 +3,7 @@ package dev.heddle.harness.fault;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.NodeAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;

@@ -1,10 +1,12 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.delivery.Channel;
+import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Network;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.LinkAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.world.World;
@@ -46,7 +48,8 @@ public record Reset(String from, String to) implements LinkAction {
         }
     };
     public static final FaultKind KIND =
-            new FaultKind("reset", LinkAction.verb("reset", Reset::new), MOVE).on(NetworkKind.FIFO);
+            new FaultKind("reset", LinkAction.verb("reset", Reset::new), MOVE).on(NetworkKind.FIFO)
+                    .with(Impairment.CUT_OFF, Impairment.DISCONNECT);
 
     private static boolean betweenNodes(Channel channel) {
         return channel.crossing() && channel.from().node() != null;

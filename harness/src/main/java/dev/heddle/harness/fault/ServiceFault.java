@@ -1,16 +1,19 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
+import dev.heddle.harness.replay.NodeAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Failure of a call to an external service or a database. A service may have carried out the call; a database has
@@ -65,6 +68,7 @@ record ServiceFault(String node, int call) implements NodeAction {
 
     static final FaultKind KIND = new FaultKind(
             "service", List.of(new Verb("fail-call n1 #2", ServiceFault::read)), List.of(NOW, LATER)).harsh()
+            .with(Impairment.CUT_OFF_REPLY, Impairment.CLOSE_ON_REUSE)
             .actingIf(world -> !world.simulated() || world.time().usesServices());
 
     /** Returns the calls that can end now. In simulated time, that is at most the call that is due next. */
@@ -92,6 +96,11 @@ record ServiceFault(String node, int call) implements NodeAction {
     public String words(UnaryOperator<String> shown) {
         return "of the next requests and answers between " + node + " and a database or service, number " + call
                 + " is lost";
+    }
+
+    @Override
+    public List<Event> earlierForms() {
+        return IntStream.rangeClosed(1, MAX_CALL).<Event>mapToObj(number -> new ServiceFault(node, number)).toList();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.replay.ExternalAction;
+import dev.heddle.harness.replay.LastEvent;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;

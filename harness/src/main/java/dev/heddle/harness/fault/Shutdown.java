@@ -5,6 +5,7 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.NodeProcess;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.NodeAction;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.List;

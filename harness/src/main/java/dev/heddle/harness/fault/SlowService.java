@@ -1,5 +1,6 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.world.World;
@@ -12,7 +13,8 @@ import java.util.function.UnaryOperator;
  */
 record SlowService(String node, long millis) implements TimedNodeFault {
     static final FaultKind KIND = TimedNodeFault.kind(
-            "slow-service", 0.005, 0.5, 100, world -> world.time().usesServices(), SlowService::new).harsh();
+            "slow-service", 0.005, 0.5, 100, world -> world.time().usesServices(), SlowService::new).harsh()
+            .with(Impairment.TRICKLE_REPLY);
 
     @Override
     public String line() {
@@ -36,6 +38,7 @@ record SlowService(String node, long millis) implements TimedNodeFault {
 
     @Override
     public void applyTo(World world, Node own) {
+        own.host().loseContact();
         world.time().slowNextCall(own, millis * NANOS);
     }
 }

@@ -4,6 +4,7 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.replay.NodeAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;

@@ -5,6 +5,7 @@ import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
+import dev.heddle.harness.replay.NodeAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;

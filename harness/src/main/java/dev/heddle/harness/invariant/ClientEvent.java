@@ -14,8 +14,28 @@ public sealed interface ClientEvent {
     /** Returns the text of the command or answer. */
     String text();
 
+    /** Returns true if this event begins an operation of a kind. */
+    default boolean begins(Role role) {
+        return this instanceof Invoked invoked && invoked.role == role;
+    }
+
+    /** The kinds of operation. */
+    enum Role {
+        /** A message to the application. */
+        COMMAND,
+        /** A run of a client's code on its own machine. The application sees only its calls. */
+        SESSION,
+        /** A request that a session sends to the application. Its node is the client's machine. */
+        CALL
+    }
+
     /** A command was sent: for the first time, as a retry, or as a duplicate made by the network. */
-    record Invoked(int operation, String client, int node, String text) implements ClientEvent {}
+    record Invoked(int operation, String client, int node, String text, Role role) implements ClientEvent {
+        /** Creates a {@link Role#COMMAND}. */
+        public Invoked(int operation, String client, int node, String text) {
+            this(operation, client, node, text, Role.COMMAND);
+        }
+    }
 
     /** A client received an answer. A command can have several answers. */
     record Answered(int operation, String client, int node, Reply reply) implements ClientEvent {

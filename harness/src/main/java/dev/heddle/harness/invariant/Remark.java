@@ -49,6 +49,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         USED,
         /** The name of a container, or of another server that has run on the machine of a test. */
         CONTAINER,
+        /** The name of a protocol that the application has used, which decides the limits of the network to name. */
+        PROTOCOL,
         /** The name of a jar whose code has run without preemptions. */
         NOT_PREEMPTED,
         /** A data race that does not fail. */

@@ -18,15 +18,17 @@ import java.util.stream.Stream;
  *
  * @param packages true for each package or class that belongs to the application, false for each that is left out
  * @param acceptedRaces the ids of the data races that are only listed
+ * @param network the ids of the impairments of the connections of existing tests
  */
 public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces failOnRaces,
-        Set<String> acceptedRaces, LocalDatabase postgres) {
+        Set<String> acceptedRaces, LocalDatabase postgres, List<String> network) {
     public static final String RESOURCE = "heddle.properties";
     public static final ProjectSettings DEFAULT =
-            new ProjectSettings(new TreeMap<>(), FailingRaces.HARMFUL, Set.of(), new LocalDatabase("", List.of()));
+            new ProjectSettings(new TreeMap<>(), FailingRaces.HARMFUL, Set.of(), new LocalDatabase("", List.of()),
+                    List.of());
 
     private static final List<String> KEYS =
-            List.of("include", "exclude", "failOnRaces", "acceptRaces", "postgres", "postgresScripts");
+            List.of("include", "exclude", "failOnRaces", "acceptRaces", "postgres", "postgresScripts", "network");
 
     /**
      * The server that existing tests expect at a fixed address.
@@ -56,7 +58,8 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
         var postgres = new LocalDatabase(values.getProperty("postgres", "").strip(), words(values, "postgresScripts"));
         require(postgres.scripts.isEmpty() || !postgres.url.isEmpty(), "postgresScripts needs the key postgres");
         return new ProjectSettings(packages, FailingRaces.valueOf(races.toUpperCase(Locale.ROOT)),
-                Set.copyOf(words(values, "acceptRaces")), postgres);
+                Set.copyOf(words(values, "acceptRaces")), postgres,
+                words(values, "network"));
     }
 
     private static List<String> words(Properties values, String key) {

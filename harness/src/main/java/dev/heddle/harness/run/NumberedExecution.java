@@ -4,6 +4,7 @@ import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.strategy.AtCalls;
+import dev.heddle.harness.strategy.AtPackets;
 import dev.heddle.harness.strategy.AtTimers;
 import dev.heddle.harness.strategy.FewFaults;
 import dev.heddle.harness.strategy.FuzzSettings;
@@ -32,7 +33,7 @@ public record NumberedExecution(long seed, long number) {
 
     /** The parts of a strategy that have their own generators, so that a draw of one does not affect the others. */
     enum Part {
-        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS, ROUNDS, ROLLOUT, CALLS
+        FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS, ROUNDS, ROLLOUT, CALLS, PACKET_FAULTS, PACKETS
     }
 
     /** Returns the generator for all choices of the strategy. */
@@ -86,13 +87,22 @@ public record NumberedExecution(long seed, long number) {
         }
         // Without a reaction time, the gaps between faults are measured in events, and so they hit calls anyway.
         if (!preferences.reaction().isZero()) {
-            strategy = AtCalls.sometimes(strategy, end, settings, rng(Part.CALLS));
+            strategy = aimed(strategy, end, settings, few.isPresent());
         }
         if (rollout) {
             strategy = new Rollout(strategy, end, settings, rng(Part.ROLLOUT));
         }
         boolean mayWait = !rollout && few.isEmpty() && limits.timed() && target.workload() != Workload.NONE;
         return new WarmUp(strategy, phases, mayWait ? end.nanos() : 0);
+    }
+
+    /** @param faulty true if the strategy is certain to have faults. Some rounds must stay without any. */
+    private Strategy aimed(Strategy strategy, WithEnd end, FuzzSettings settings, boolean faulty) {
+        Strategy aimed = AtCalls.sometimes(strategy, end, settings, rng(Part.CALLS));
+        if (faulty || aimed != strategy) {
+            aimed = AtPackets.faults(aimed, end, settings, rng(Part.PACKET_FAULTS));
+        }
+        return AtPackets.ordinary(aimed, end, settings, rng(Part.PACKETS));
     }
 
     private Strategy timed(WithEnd strategy, Preferences preferences) {

@@ -75,6 +75,14 @@ public interface Event {
         return List.of();
     }
 
+    /**
+     * Returns the events that may hit the same call if they happen earlier. Only a fault that waits for a call or a
+     * packet has any.
+     */
+    default List<Event> earlierForms() {
+        return List.of();
+    }
+
     /** An event from outside the system: a boot, a command or a fault. */
     interface External extends Event {}
 

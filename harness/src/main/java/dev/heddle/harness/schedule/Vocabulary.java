@@ -4,6 +4,7 @@ import java.util.List;
 
 /** The kinds of event that can be read. */
 public record Vocabulary(List<Verb> verbs) {
+    private static final int MAX_LISTED = 20;
     private static final int MAX_SHOWN = 40;
 
     public Vocabulary {
@@ -25,6 +26,7 @@ public record Vocabulary(List<Verb> verbs) {
         }
         throw new IllegalArgumentException("unknown event '" + Excerpt.of(word, MAX_SHOWN)
                 + "'; an event begins with one of "
-                + String.join(", ", verbs.stream().map(Verb::word).toList()));
+                + String.join(", ", verbs.stream().limit(MAX_LISTED).map(Verb::word).toList())
+                + (verbs.size() > MAX_LISTED ? " and the others in docs/schedule-format.md" : ""));
     }
 }

@@ -5,6 +5,7 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.Effect;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.World;
@@ -45,6 +46,7 @@ final class FaultTurns {
             return List.of();
         }
         List<Action> actions = new ArrayList<>(move.atOnce(world, first, rng));
+        actions.removeIf(other -> hitsClient(other, world));
         if (divided && (!hitsServers(first, world) || share(world) == 1)) {
             // An outage of servers may include the application, but not the other way round.
             actions.removeIf(other -> hitsServers(other, world) != hitsServers(first, world));
@@ -58,11 +60,13 @@ final class FaultTurns {
         Action other = null;
         for (int draws = Math.min(MAX_DRAWS, DRAWS_PER_ACTION * count); draws > 0; draws--) {
             Action action = move.at(world, rng.nextInt(count), rng);
-            if (action != null && hitsServers(action, world) == servers) {
+            if (action == null || hitsClient(action, world)) {
+                continue;
+            } else if (hitsServers(action, world) == servers) {
                 serversNext.remove(move);
                 return action;
             }
-            other = action == null ? other : action;
+            other = action;
         }
         // The application does not wait for the servers, because some faults never hit them.
         return servers && share(world) < 1 ? other : null;
@@ -71,6 +75,12 @@ final class FaultTurns {
     /** Returns true for a fault of servers in a world in which they get none. */
     static boolean isForbidden(Action action, World world) {
         return share(world) == 0 && hitsServers(action instanceof Intervention timed ? timed.action() : action, world);
+    }
+
+    /** Returns true for a fault of a client's own machine, which says nothing about the application. */
+    private static boolean hitsClient(Action action, World world) {
+        return action instanceof Event.External fault && fault.nodes().size() == 1
+                && world.node(fault.nodes().get(0)).isClient();
     }
 
     private static boolean hitsServers(Action action, World world) {

@@ -1,12 +1,14 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.delivery.Arrival;
+import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.fault.Move;
+import dev.heddle.harness.fault.NetworkFault;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
 import java.util.List;
@@ -89,10 +91,9 @@ final class Moves {
 
     /** Returns the names of all moves, those of faults last. */
     static List<String> names() {
-        return Stream.concat(
-                Stream.concat(ORDER.stream().map(Move::name),
-                        Stream.of(NEXT.name(), Hold.MOVE.name(), CommandMove.NAME)),
-                Faults.ALL.stream().map(FaultKind::moves).flatMap(List::stream).map(Move::name))
-                .toList();
+        return Stream.of(ORDER.stream().map(Move::name), Stream.of(NEXT.name(), Hold.MOVE.name(), CommandMove.NAME),
+                NetworkFault.ORDINARY.stream().map(Impairment::id),
+                Faults.ALL.stream().map(FaultKind::weightNames).flatMap(List::stream))
+                .flatMap(names -> names).toList();
     }
 }

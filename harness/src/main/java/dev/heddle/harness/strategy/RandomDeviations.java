@@ -1,13 +1,17 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.delivery.Impairments;
+import dev.heddle.harness.delivery.Packet;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.fault.NetworkFault;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.World;
 import java.util.BitSet;
@@ -95,6 +99,8 @@ public final class RandomDeviations implements Deviations.Chooser {
 
     /** The serial numbers of the application's steps and of their effects. */
     private final BitSet ofApplication = new BitSet();
+    private ImpairmentDraws impairments;
+    private int impairedTest = -1;
     private int drawnFor = -1;
     private Rng rng;
     private double stall;
@@ -222,6 +228,21 @@ public final class RandomDeviations implements Deviations.Chooser {
             waitsUntilNanos += added;
         }
         return tolerated;
+    }
+
+    @Override
+    public Event impair(Packet packet) {
+        Impairments all = world.network().impairments();
+        if (impairedTest != test.getAsInt()) {
+            impairedTest = test.getAsInt();
+            impairments = new ImpairmentDraws(all.onLoopback(), Rng.ofExecution(~seed, impairedTest));
+        }
+        NetworkFault fault = impairments.at(packet, world);
+        if (fault == null) {
+            return null;
+        }
+        fault.applyTo(world);
+        return fault.atPacket(all.arrivals(packet.source(), packet.destination()) + 1);
     }
 
     @Override

@@ -38,10 +38,24 @@ final class ClientHistory {
     /** Records a command and returns its message. */
     Message invoked(Endpoint client, Node node, String text, TargetSystem system) {
         int operation = operation(client, system.operation(text));
-        events.add(new ClientEvent.Invoked(operation, client.name(), node.index(), text));
+        events.add(new ClientEvent.Invoked(operation, client.name(), node.index(), text, roleAt(node)));
         Message message = message(client, node, text, operation, system);
         message.belongsTo(operation);
         return message;
+    }
+
+    private static ClientEvent.Role roleAt(Node receiver) {
+        return receiver.isClient() ? ClientEvent.Role.SESSION : ClientEvent.Role.COMMAND;
+    }
+
+    /** Records a call of a session, and returns the number of its operation. */
+    int called(String session, Node machine, String text) {
+        events.add(new ClientEvent.Invoked(operations, session, machine.index(), text, ClientEvent.Role.CALL));
+        return operations++;
+    }
+
+    void returned(ClientEvent.Answered result) {
+        events.add(result);
     }
 
     private static Message message(Endpoint client, Node node, String text, int operation, TargetSystem system) {
@@ -67,8 +81,9 @@ final class ClientHistory {
     Message duplicated(Message message) {
         Message copy = message.duplicate();
         if (message.operation() != Response.NO_OPERATION) {
+            Node node = message.to().node();
             events.add(new ClientEvent.Invoked(
-                    message.operation(), message.from().name(), message.to().node().index(), message.text()));
+                    message.operation(), message.from().name(), node.index(), message.text(), roleAt(node)));
         }
         return copy;
     }

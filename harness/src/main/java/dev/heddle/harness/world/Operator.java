@@ -27,6 +27,7 @@ public final class Operator {
             startedFirst += world.clients.events().isEmpty() || node.reserved() ? 1 : 0;
         }
         world.nodes.up(node, world.seed());
+        node.host().started(world.nowNanos());
         world.network().refresh();
         world.context.begin(node.endpoint(), null);
         world.system.start(node);

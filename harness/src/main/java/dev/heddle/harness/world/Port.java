@@ -3,6 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Endpoints;
 import dev.heddle.harness.delivery.FailureTracker;
+import dev.heddle.harness.delivery.Impairments;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
@@ -15,11 +16,13 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.random.NodeRandom;
@@ -79,6 +82,10 @@ public final class Port {
         if (message.leaves()) {
             pendingEvents.add(message);
         }
+    }
+
+    public Impairments impairments() {
+        return pendingEvents.network().impairments();
     }
 
     /** Reports an armed timer. */
@@ -191,6 +198,21 @@ public final class Port {
         }
     }
 
+    /**
+     * Reports that a session of a client calls the application. Returns the number of the operation.
+     *
+     * @param session a name for the session
+     * @param machine the node on which the session runs
+     */
+    public int called(String session, Node machine, String text) {
+        return clients.called(session, machine, text);
+    }
+
+    /** Reports the result of a {@linkplain #called call}. */
+    public void returned(int operation, String session, Node machine, Reply reply) {
+        clients.returned(new ClientEvent.Answered(operation, session, machine.index(), reply));
+    }
+
     /** Reports that a handler of the target is about to run. Throws the injected exception, if there is one. */
     public void enters() {
         context.runsApplication();
@@ -230,13 +252,13 @@ public final class Port {
         return excused;
     }
 
-    /** Reports a server outside the JVM. An execution repeats only with the same major version of it. */
-    public void runsServer(String product, int majorVersion) {
+    /** Reports a server outside the JVM, or the JDK. An execution repeats only with the same major version of it. */
+    public void dependsOn(String product, int majorVersion) {
         servers.put(product, product + "-" + majorVersion);
         remark(new Remark(Remark.Topic.SERVER, servers.get(product)));
     }
 
-    /** Returns the servers outside the JVM that this execution has started, like {@code postgresql-15}, by product. */
+    /** Returns the products that this execution {@link #dependsOn}, like {@code postgresql-15}, by product. */
     public SortedMap<String, String> servers() {
         return Collections.unmodifiableSortedMap(servers);
     }
@@ -244,6 +266,11 @@ public final class Port {
     /** Returns false after the first fault. The target may drop messages then, and need not report them. */
     public boolean faultFree() {
         return failures.faultFree();
+    }
+
+    /** Records that a fault may happen at any step of the execution. */
+    public void expectFaults() {
+        failures.expectFaults();
     }
 
     /** Reports that an actor has sent a change to its journal or store. */

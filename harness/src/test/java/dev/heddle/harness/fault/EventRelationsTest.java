@@ -56,6 +56,9 @@ class EventRelationsTest {
             corrupt n1 -> n2 A #1 variant 1;;
             storage-error n1 write;;
             skew n1 +500ms;;
+            new-address n1;;
+            dns-fails n1 3s; dns-fails n1 1s, dns-fails n1 0.1s;
+            hang n1 -> n2 3s; hang n1 -> n2 1s, hang n1 -> n2 0.1s;
             """;
 
     private static Event event(String line) {

@@ -177,7 +177,7 @@ class NodeFaultsTest {
         assertEquals(
                 List.of("crash", "partition", "sever", "reset", "exception", "storage", "skew",
                         "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out", "upgrade",
-                        "too-many-connections"),
+                        "too-many-connections", "hang", "half-open", "http-error", "new-address", "dns"),
                 Faults.ids(Faults.all(NetworkKind.FIFO)));
     }
 }

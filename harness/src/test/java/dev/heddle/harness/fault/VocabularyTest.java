@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.delivery.AppVersion;
+import dev.heddle.harness.delivery.Impairment;
+import dev.heddle.harness.delivery.NetworkHost.DnsFailure;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
 import dev.heddle.harness.event.Arrive;
@@ -46,7 +48,7 @@ class VocabularyTest {
                 new Command("c1", "n2", text));
     }
 
-    private static final List<Event> WITHOUT_TEXT = List.of(
+    private static final List<Event> WITHOUT_TEXT = Stream.concat(networkFaults(), Stream.<Event>of(
             new Boot("n1"),
             new Crash("n1"),
             new Recover("n1"),
@@ -83,7 +85,16 @@ class VocabularyTest {
             new At(14_200_000_000L, new Command("c1", "n1", "x y")),
             new Sever("n1", "n2"),
             new PartitionFault.Partition(List.of(List.of("n1"), List.of("n2", "n3"))),
-            new PartitionFault.Partition(List.of(List.of("n1"), List.of("n2"), List.of("n3", "n4"))));
+            new PartitionFault.Partition(List.of(List.of("n1"), List.of("n2"), List.of("n3", "n4"))))).toList();
+
+    private static Stream<Event> networkFaults() {
+        return Stream.of(
+                Stream.of(new NewAddress("n1")),
+                Stream.of(DnsFailure.values()).map(failure -> new DnsFault(failure, "n1", 2_500)),
+                Stream.of(Impairment.values()).map(impairment -> new NetworkFault(
+                        impairment, "n1", "n2", impairment.unit() == Impairment.Unit.NONE ? 0 : 429, 3)))
+                .flatMap(events -> events);
+    }
 
     @ParameterizedTest
     @FieldSource("dev.heddle.harness.schedule.NastyTexts#ALL")

@@ -37,6 +37,7 @@ import dev.heddle.jvm.machine.RandomCalls;
 import dev.heddle.jvm.machine.SettingCalls;
 import dev.heddle.jvm.machine.SocketCalls;
 import dev.heddle.jvm.machine.StaticCalls;
+import dev.heddle.jvm.machine.TlsCalls;
 import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.JdkRewriter;
 import java.io.FileDescriptor;
@@ -63,7 +64,7 @@ public final class Agent {
             IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
             MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
             RandomCalls.class, ReflectiveAccess.class, SettingCalls.class, SocketCalls.class,
-            StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, WaitCalls.class)).toList());
+            StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, TlsCalls.class, WaitCalls.class)).toList());
 
     private static Instrumentation jvm;
 

@@ -1,10 +1,12 @@
 package dev.heddle.jvm.files;
 
 import dev.heddle.harness.random.Mix64;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +24,10 @@ import java.util.stream.Stream;
 final class RealFiles {
     private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
     private static final int BUFFER_BYTES = 1 << 16;
+
+    /** The settings of name resolution, which libraries with their own resolver read. All machines have the same. */
+    private static final Map<Path, String> REPLACED = Map.of(
+            Path.of("/etc/resolv.conf"), "nameserver 10.0.255.53\n", Path.of("/etc/hosts"), "127.0.0.1 localhost\n");
 
     private final SimulatedFileSystem files;
 
@@ -37,6 +44,9 @@ final class RealFiles {
     Inode find(Path folder, String name) {
         return read(null, () -> {
             Path path = folder.resolve(name);
+            if (REPLACED.containsKey(path)) {
+                return shown(new RegularFile(this, REPLACED.get(path).length()), path, 0644);
+            }
             BasicFileAttributes facts =
                     Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             if (facts.isSymbolicLink()) {
@@ -85,7 +95,9 @@ final class RealFiles {
     /** Appends the bytes of a real file. */
     void copy(Path file, FileContent into) {
         files.host.outside().accept(() -> {
-            try (InputStream in = Files.newInputStream(file)) {
+            try (InputStream in = REPLACED.containsKey(file)
+                    ? new ByteArrayInputStream(REPLACED.get(file).getBytes(StandardCharsets.US_ASCII))
+                    : Files.newInputStream(file)) {
                 byte[] buffer = new byte[BUFFER_BYTES];
                 for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
                     into.write(into.size(), ByteBuffer.wrap(buffer, 0, count));

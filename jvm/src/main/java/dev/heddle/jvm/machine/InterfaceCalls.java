@@ -3,7 +3,7 @@ package dev.heddle.jvm.machine;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.jvm.net.Hosts;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import java.net.InetAddress;
@@ -27,7 +27,7 @@ public final class InterfaceCalls {
         Node node = Carrier.current().runsSharedInitializer() ? null : SimulatedProcess.current().node();
         return node == null
                 ? new NetworkInterface[] {loopback}
-                : new NetworkInterface[] {create("eth0", 2, TcpNetwork.addressOf(node)), loopback};
+                : new NetworkInterface[] {create("eth0", 2, hosts().addressOf(node)), loopback};
     }
 
     private static NetworkInterface create(String name, int index, InetAddress address) {
@@ -100,6 +100,10 @@ public final class InterfaceCalls {
 
     @Intercept.Body("java.net.InetAddress.isReachable")
     public static boolean isReachable(InetAddress address) {
-        return address.isLoopbackAddress() || SimulatedProcess.current().jvm().tcp().isUp(address);
+        return address.isLoopbackAddress() || hosts().isUp(address);
+    }
+
+    private static Hosts hosts() {
+        return SimulatedProcess.current().jvm().tcp().hosts();
     }
 }

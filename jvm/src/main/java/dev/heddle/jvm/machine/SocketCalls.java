@@ -9,11 +9,14 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.ThreadCalls;
 import dev.heddle.jvm.WaitingThreads;
+import dev.heddle.jvm.net.Hosts;
+import dev.heddle.jvm.net.NameServer;
 import dev.heddle.jvm.net.SimulatedSockets;
 import dev.heddle.jvm.net.SocketOwner;
 import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.jvm.net.WaitQueue;
 import dev.heddle.jvm.rewriting.Intercept;
+import java.net.DatagramSocketImplFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -59,6 +62,11 @@ public final class SocketCalls {
         return Instructions.isSimulated() ? SOCKETS::createServerSocketImpl : real;
     }
 
+    @Intercept.Read("java.net.DatagramSocket.factory")
+    public static DatagramSocketImplFactory datagramSocketFactory(DatagramSocketImplFactory real) {
+        return Instructions.isSimulated() ? SOCKETS::createDatagramSocketImpl : real;
+    }
+
     /** Keeps the connections of {@code HttpURLConnection} out of the JDK's pool, which all processes would share. */
     @Intercept.Read("sun.net.www.http.HttpClient.keepAliveProp")
     public static boolean poolsConnections(boolean real) {
@@ -82,24 +90,37 @@ public final class SocketCalls {
         // A test gets the loopback address, so that a connection to a real server on its own host is recognized and
         // reported.
         return process.hasPeers() && !Carrier.current().runsSharedInitializer()
-                ? TcpNetwork.addressOf(process.node())
+                ? process.jvm().tcp().hosts().addressOf(process.node())
                 : InetAddress.getLoopbackAddress();
     }
 
-    /** Resolves the names of nodes and services, without asking a name server. */
+    /** Resolves the names of nodes and services, without asking a real name server. */
     @Intercept.Body("java.net.InetAddress.getAllByName0")
     public static InetAddress[] addresses(String host) throws UnknownHostException {
         SimulatedProcess process = SimulatedProcess.current();
-        TcpNetwork network = process.jvm().tcp();
-        InetAddress address =
-                host.equalsIgnoreCase(LOCALHOST) ? InetAddress.getLoopbackAddress() : network.resolve(host);
-        if (address != null) {
-            return new InetAddress[] {address};
+        Hosts hosts = process.jvm().tcp().hosts();
+        NameServer.Lookup lookup = lookUp(host, process);
+        if (lookup.address() != null) {
+            return new InetAddress[] {lookup.address()};
+        } else if (lookup.failed()) {
+            throw new UnknownHostException(host + ": Temporary failure in name resolution");
         } else if (process.hasPeers() && ThreadCalls.runsNode()) {
             process.expectPeer("looked up the host " + host + ", which is no node and no simulated service",
-                    () -> network.resolve(host) != null);
+                    () -> hosts.resolve(host) != null);
         }
         throw new UnknownHostException(host + ": no simulated node or service has this name");
+    }
+
+    /** A machine finds its own names in its hosts file, and observers must not change the cache. */
+    private static NameServer.Lookup lookUp(String host, SimulatedProcess process) {
+        if (host.equalsIgnoreCase(LOCALHOST)) {
+            return new NameServer.Lookup(InetAddress.getLoopbackAddress(), false, 0);
+        } else if (!ThreadCalls.runsNode() || Carrier.current().runsSharedInitializer()
+                || host.equals(process.node().name())) {
+            return new NameServer.Lookup(process.jvm().tcp().hosts().resolve(host), false, 0);
+        }
+        Carrier.current().dependsOnProcess();
+        return process.singleton(NameCache.class, () -> new NameCache(process)).lookUp(host);
     }
 
     @Intercept.Body("java.net.InetAddress.getHostFromNameService")

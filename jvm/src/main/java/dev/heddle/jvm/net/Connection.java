@@ -1,6 +1,8 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Impairment;
+import dev.heddle.harness.delivery.Impairments;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
@@ -11,20 +13,24 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * One end of a TCP connection. Bytes arrive in order, or the connection is reset.
+ * One end of a TCP connection. Bytes arrive in order, or the connection is reset, or its {@link Path} falls silent.
  *
  * <p>Between two nodes, each write is a message of the engine. Within a node, bytes arrive at once, as on a loopback
  * interface. They also arrive at once if one end is {@linkplain #isExternal external}, because the scenario's
  * clients have their own latencies.
  */
-public final class Connection {
+public final class Connection implements Impairments.Flow {
 
     /** The number of unread bytes at which a writer has to wait. */
     private static final int WINDOW_BYTES = 128 * 1024;
     private static final byte[] NO_DATA = {};
+    /** The time without traffic after which a middlebox may forget a connection. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     final InetSocketAddress local;
     final InetSocketAddress remote;
@@ -32,6 +38,13 @@ public final class Connection {
     final Node peerNode;
 
     final Retransmission retransmission;
+    final Path path;
+    final DelayLine outgoing;
+
+    /** Accepts the impairments that the server at this end carries out itself. */
+    Predicate<Impairment> carriesOut = impairment -> false;
+    /** The impairments of that kind that have hit this end. */
+    final Deque<Impairments.Hit> impairments = new ArrayDeque<>();
 
     /** Returns the socket's schedule of keep-alive probes, or null if it sends none. */
     Supplier<Retransmission.Plan> keepAlive = () -> null;
@@ -57,13 +70,24 @@ public final class Connection {
     private boolean reset;
     /** True once a read or a write has failed because of the reset. */
     private boolean resetReported;
+    /** True if this end has given up on a silent peer. */
+    private boolean timedOut;
 
     /** The addresses of a connection, as one end sees them. */
     record Addresses(InetSocketAddress local, InetSocketAddress remote) {}
 
     /** @param node null for an external end */
     Connection(Port port, Node node, Node peerNode, Addresses addresses) {
+        this(port, node, peerNode, addresses, new Path(node, peerNode));
+        if (node != null) {
+            node.host().makeContact();
+        }
+    }
+
+    private Connection(Port port, Node node, Node peerNode, Addresses addresses, Path path) {
         this.port = port;
+        this.path = path;
+        outgoing = new DelayLine(port, peerNode);
         this.node = node;
         this.peerNode = peerNode;
         local = addresses.local();
@@ -86,6 +110,36 @@ public final class Connection {
 
     Node node() {
         return node;
+    }
+
+    /** Returns the other end, or null until the request to connect has arrived. */
+    Connection peer() {
+        return peer;
+    }
+
+    /** Returns true for the end that has opened the connection. */
+    boolean isClient() {
+        return listeners != null;
+    }
+
+    @Override
+    public Node client() {
+        return isClient() ? node : peerNode;
+    }
+
+    @Override
+    public Node server() {
+        return isClient() ? peerNode : node;
+    }
+
+    /** Declares the impairments that the server at this end carries out itself, such as an error status. */
+    public void carryOut(Predicate<Impairment> possible) {
+        carriesOut = possible;
+    }
+
+    /** Removes and returns the next impairment that the server has to {@linkplain #carryOut carry out}, or null. */
+    public Impairments.Hit takeImpairment() {
+        return impairments.poll();
     }
 
     /** Returns the node of the other end, or null if that end is external or does not exist. */
@@ -115,10 +169,7 @@ public final class Connection {
 
     /** Returns the client's node if this connection leads to a {@linkplain Node#isService service}, or else null. */
     Node serviceClient() {
-        boolean accepted = listeners == null;
-        Node server = accepted ? node : peerNode;
-        Node client = accepted ? peerNode : node;
-        return server != null && server.isService() ? client : null;
+        return server() != null && server().isService() ? client() : null;
     }
 
     /** Returns true if a wiretap names the requests of this connection. */
@@ -139,7 +190,7 @@ public final class Connection {
         listeners = lookup;
         send(Segment.Kind.CONNECT, () -> {
             Listener listener = listeners.get();
-            peer = new Connection(port, peerNode, node, new Addresses(remote, local));
+            peer = new Connection(port, peerNode, node, new Addresses(remote, local), path);
             peer.peer = this;
             if (listener == null) {
                 peer.abort();
@@ -156,21 +207,96 @@ public final class Connection {
         if (ends && !isExternal() && peerNode != null && !isRoutineEnd(kind)) {
             StepNotes.note(Note.Kind.EVENT, () -> describeEnd(kind));
         }
-        transmit(() -> new Segment(this, kind, arrives), arrives);
+        transmit(kind, () -> new Segment(this, kind, arrives), arrives);
     }
 
-    private void transmit(Supplier<Segment> segment, Runnable arrives) {
+    private void transmit(Segment.Kind kind, Supplier<Segment> segment, Runnable arrives) {
         usedNanos = port.nowNanos();
-        if (isExternal() || peerNode == null || peerNode == node) {
+        if (!port.impairments().reach(node, peerNode)) {
             arrives.run();
-        } else if (!Segment.isOff(node)) {
+        } else if (!Segment.isOff(node) && passes(kind)) {
             port.send(segment.get());
         }
     }
 
-    /** Returns true for the orderly end of a connection to a service or a container. Explanations omit it. */
+    /** Returns true if the path lets a segment of this end through. Otherwise, begins to repeat a dropped segment. */
+    boolean passes(Segment.Kind kind) {
+        Path.State state = path.towards(peerNode);
+        if (state == Path.State.DARK) {
+            node.host().loseContact();
+            retransmit(kind);
+        }
+        return state == Path.State.CLEAR || state == Path.State.HUNG && isClient() && isOver()
+                && (kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET);
+    }
+
+    /** Repeats a segment that is not acknowledged, until this end gives up. */
+    void retransmit(Segment.Kind kind) {
+        if (kind != Segment.Kind.RESET) {
+            retransmission.begin(kind == Segment.Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
+        }
+    }
+
+    /** Returns true if the other machine would acknowledge a segment. */
+    boolean reachesPeer() {
+        return !Segment.isOff(peerNode) && path.towards(peerNode) != Path.State.DARK;
+    }
+
+    /** Lets nothing pass any more, without telling either end. Keep-alive probes notice only a dark path. */
+    void fallSilent(Path.State state) {
+        path.set(state);
+        Stream.of(this, peer).filter(end -> end != null && !end.isOver()).forEach(end -> {
+            end.node.host().loseContact();
+            if (state == Path.State.DARK && end.established) {
+                end.retransmission.begin(end.keepAlive.get());
+            }
+        });
+    }
+
+    /** Returns true if an {@linkplain Impairment#isImmediate immediate} impairment can hit this client's end. */
+    boolean isSubjectTo(Impairment immediate) {
+        return isClient() && established && !isOver() && path.isClear() && port.impairments().reach(node, peerNode)
+                && (immediate != Impairment.FORGET_IDLE
+                        || port.nowNanos() - Math.max(usedNanos, peer.usedNanos) >= IDLE_NANOS);
+    }
+
+    @Override
+    public void suffer(Impairment immediate) {
+        if (immediate == Impairment.FORGET_IDLE) {
+            fallSilent(Path.State.DARK);
+        } else {
+            abort();
+        }
+    }
+
+    /** Ends the connection in the middle of this end's data. The peer reads a reset, or an orderly end. */
+    void cutOff(boolean orderly) {
+        peer.inputEnded |= orderly;
+        peer.markReset();
+        markReset();
+    }
+
+    private void markReset() {
+        if (!isExternal() && !port.faultFree()) {
+            node.host().loseContact();
+        }
+        change(() -> reset = true);
+    }
+
+    /** Gives up on a peer that does not answer. */
+    void timeOut() {
+        timedOut = true;
+        abort();
+    }
+
+    boolean hasTimedOut() {
+        return timedOut;
+    }
+
+    /** Returns true for the orderly end of a connection of a service, a container or a client. Explanations omit it. */
     boolean isRoutineEnd(Segment.Kind kind) {
-        return kind == Segment.Kind.CLOSE && (serviceClient() != null || peerNode == node && isTapped());
+        return kind == Segment.Kind.CLOSE && (serviceClient() != null || peerNode == node && isTapped()
+                || client() != null && client().isClient());
     }
 
     private String describeEnd(Segment.Kind kind) {
@@ -230,7 +356,7 @@ public final class Connection {
             return -1;
         } else if (reset && received.isEmpty()) {
             resetReported = true;
-            throw new SocketException("Connection reset");
+            throw new SocketException(timedOut ? "Connection timed out" : "Connection reset");
         }
         int before = into.position();
         while (into.hasRemaining() && !received.isEmpty()) {
@@ -248,7 +374,7 @@ public final class Connection {
     private void makeRoom(int bytes) {
         boolean wasFull = unread >= WINDOW_BYTES;
         unread -= bytes;
-        if (wasFull && !peer.isExternal()) {
+        if (wasFull && !peer.isExternal() && path.isClear()) {
             peer.onChange.run();
         }
     }
@@ -280,7 +406,7 @@ public final class Connection {
         requireOpen();
         if (reset && !resetReported && !inputEnded) {
             resetReported = true;
-            throw new SocketException("Connection reset by peer");
+            throw new SocketException(timedOut ? "Connection timed out" : "Connection reset by peer");
         } else if (reset || outputShutDown) {
             throw new SocketException("Broken pipe");
         }
@@ -303,11 +429,12 @@ public final class Connection {
             }
             peer.unread += data.length;
             Runnable arrives = () -> peer.receive(data);
-            transmit(() -> Segment.ofData(this, data, tap == null ? reply : tap.request(), arrives), arrives);
+            String name = tap == null ? reply : tap.request();
+            transmit(Segment.Kind.DATA, () -> Segment.ofData(this, data, name, arrives), arrives);
         }
     }
 
-    private void receive(byte[] data) {
+    void receive(byte[] data) {
         usedNanos = port.nowNanos();
         if (closed) {
             port.log().notes().add(Note.Kind.EVENT, "discards bytes for a connection that it has closed", "");
@@ -341,7 +468,7 @@ public final class Connection {
 
     private void sendEnd() {
         if (!reset) {
-            send(Segment.Kind.CLOSE, () -> peer.change(() -> peer.inputEnded = !peer.reset));
+            send(Segment.Kind.CLOSE, () -> peer.change(() -> peer.inputEnded |= !peer.reset));
         }
     }
 
@@ -366,7 +493,7 @@ public final class Connection {
     /** Resets the connection: reads and writes fail at this end from now on, and soon at the other. */
     public void abort() {
         if (!reset) {
-            change(() -> reset = true);
+            markReset();
             if (peerNode != null || peer != null) {
                 send(Segment.Kind.RESET, this::resetPeer);
             }
@@ -398,14 +525,9 @@ public final class Connection {
         }
     }
 
-    /** Resets the connection at the other end, which has lost a request or a reply. */
-    void abortPeer() {
-        peer.abort();
-    }
-
     private void resetPeer() {
         if (peer != null) {
-            peer.change(() -> peer.reset = true);
+            peer.markReset();
         }
     }
 

@@ -1,6 +1,10 @@
 package dev.heddle.jvm.net;
 
+import static java.net.StandardSocketOptions.IP_MULTICAST_IF;
+import static java.net.StandardSocketOptions.IP_MULTICAST_LOOP;
+import static java.net.StandardSocketOptions.IP_MULTICAST_TTL;
 import static java.net.StandardSocketOptions.IP_TOS;
+import static java.net.StandardSocketOptions.SO_BROADCAST;
 import static java.net.StandardSocketOptions.SO_KEEPALIVE;
 import static java.net.StandardSocketOptions.SO_LINGER;
 import static java.net.StandardSocketOptions.SO_RCVBUF;
@@ -26,11 +30,26 @@ final class OptionValues {
 
     private final Map<SocketOption<?>, Object> values = new LinkedHashMap<>();
 
-    OptionValues(boolean listens) {
+    private OptionValues(boolean listens) {
         values.put(SO_RCVBUF, BUFFER_BYTES);
         values.put(SO_REUSEADDR, listens);
         values.put(SO_REUSEPORT, false);
         values.put(IP_TOS, 0);
+    }
+
+    static OptionValues ofUdp() {
+        OptionValues options = new OptionValues(false);
+        options.values.put(SO_SNDBUF, BUFFER_BYTES);
+        options.values.put(SO_BROADCAST, false);
+        options.values.put(IP_MULTICAST_IF, null);
+        options.values.put(IP_MULTICAST_TTL, 1);
+        options.values.put(IP_MULTICAST_LOOP, true);
+        return options;
+    }
+
+    static OptionValues ofTcp(boolean listens) {
+        OptionValues options = new OptionValues(listens);
+        Map<SocketOption<?>, Object> values = options.values;
         values.put(TCP_QUICKACK, true);
         values.put(TCP_KEEPIDLE, 7_200);
         values.put(TCP_KEEPINTERVAL, 75);
@@ -41,6 +60,7 @@ final class OptionValues {
             values.put(SO_KEEPALIVE, false);
             values.put(TCP_NODELAY, false);
         }
+        return options;
     }
 
     Set<SocketOption<?>> supported() {

@@ -5,7 +5,7 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.world.Port;
 import java.util.concurrent.TimeUnit;
 
-/** The attempts of one end of a connection to reach a machine that has lost power. The defaults are those of Linux. */
+/** The attempts of one end of a connection to reach a machine that does not answer. The defaults are those of Linux. */
 final class Retransmission {
     /** The attempts to connect ({@code tcp_syn_retries}), and to deliver data ({@code tcp_retries2}). */
     static final Plan CONNECT = new Plan(1, 64, 127);
@@ -61,11 +61,11 @@ final class Retransmission {
             } else if (plan == CONNECT && connection.isEstablished()) {
                 plan = null;
                 begin(connection.keepAlive.get());
-            } else if (!Segment.isOff(connection.peerNode)) {
+            } else if (connection.reachesPeer()) {
                 plan = null;
                 connection.probe();
             } else if (total == giveUpSeconds) {
-                connection.abort();
+                connection.timeOut();
             } else {
                 pause(total, Math.min(2 * seconds, plan.longestPauseSeconds));
             }

@@ -1,19 +1,31 @@
 package dev.heddle.jvm.net;
 
+import dev.heddle.harness.delivery.Impairment;
+import dev.heddle.harness.delivery.Impairments.Hit;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Packet;
 import dev.heddle.harness.log.Note;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A part of a TCP connection on its way between two nodes: data, or a signal such as the end of the data. */
-final class Segment extends Message {
+final class Segment extends Packet {
 
     /** The first line of an HTTP request or response. The groups are the parts that traces show. */
     private static final Pattern HTTP = Pattern.compile("([A-Z]+ \\S+) HTTP/1\\.[01]\r|HTTP/1\\.[01] ([^\r]+)\r");
     private static final int MAX_LINE_BYTES = 300;
+    private static final byte[] NO_DATA = {};
+
+    /** The gap between the pieces of a write. The receiver's thread gets its turn within it. */
+    private static final long SPLIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** The time for which Nagle's algorithm holds a write back if the acknowledgement is delayed. */
+    private static final long JOIN_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
+    private static final int TRICKLE_PIECES = 32;
 
     /** The kinds of segment. */
     enum Kind {
@@ -23,6 +35,7 @@ final class Segment extends Message {
     private final Kind kind;
     private final Connection sender;
     private final Runnable arrives;
+    private byte[] data = NO_DATA;
     /** The request or reply that the data begin or complete, or null if it is unknown. */
     private String name;
     private boolean http;
@@ -40,10 +53,44 @@ final class Segment extends Message {
         Segment segment = new Segment(sender, Kind.DATA, arrives);
         Matcher line = HTTP.matcher(
                 new String(data, 0, Math.min(data.length, MAX_LINE_BYTES), StandardCharsets.ISO_8859_1));
+        segment.data = data;
         segment.http = line.lookingAt();
         segment.name = !segment.http ? name : line.group(1) != null ? line.group(1) : "HTTP " + line.group(2);
         segment.call = sender.serviceClient() != null && (name != null || !sender.isTapped());
         return segment;
+    }
+
+    @Override
+    public int length() {
+        return data.length;
+    }
+
+    @Override
+    public int headLength() {
+        int end = http ? new String(data, StandardCharsets.ISO_8859_1).indexOf("\r\n\r\n") : -1;
+        return end < 0 ? 0 : end + "\r\n\r\n".length();
+    }
+
+    @Override
+    public boolean isSubjectTo(Impairment impairment) {
+        boolean bytes = data.length > 0 && !sender.peer().isOver();
+        boolean reply = bytes && !sender.isClient();
+        return sender.path.isClear() && switch (impairment) {
+            case SPLIT_WRITE -> bytes && data.length > 1;
+            case JOIN_WRITES, TRICKLE, CUT_OFF, BLACK_HOLE -> bytes;
+            case TRICKLE_REPLY, CUT_OFF_REPLY -> reply && sender.serviceClient() != null;
+            case STALL_REPLY -> reply;
+            case HANG -> bytes && sender.isClient();
+            case LOSE_CONNECT -> kind == Kind.CONNECT;
+            case LOSE_CLOSE -> isEnd() && sender.isEstablished() && !sender.peer().isOver();
+            case CHUNK_RESPONSE, CLOSE_ON_REUSE, ERROR_BEFORE, ERROR_AFTER ->
+                bytes && sender.peer().carriesOut.test(impairment);
+            case LOSE_DATAGRAM, DISCONNECT, FORGET_IDLE -> false;
+        };
+    }
+
+    private boolean isEnd() {
+        return kind == Kind.CLOSE || kind == Kind.RESET;
     }
 
     @Override
@@ -63,22 +110,89 @@ final class Segment extends Message {
 
     @Override
     protected void perform() {
-        if (call && sender.port.losesCall()) {
-            sender.abortPeer();
-            return;
-        } else if ((kind == Kind.CLOSE || kind == Kind.RESET) && !sender.isRoutineEnd(kind)
-                && !sender.peerNode.isService()) {
-            String end = !sender.isEstablished() ? "has failed" : kind == Kind.RESET ? "is reset" : "is closed";
-            sender.port.log().notes().add(
-                    Note.Kind.ACTION, "learns that its connection with " + sender.node().name() + " " + end, "");
+        Hit hit = sender.port.impairments().arriving(this);
+        if (call && sender.port.losesCall() && sender.path.isClear()) {
+            sender.peer().abort();
+        } else if (hit != null) {
+            suffer(hit);
+        } else if (sender.passes(kind)) {
+            noteEnd();
+            sender.outgoing.add(0, arrives);
+        } else {
+            noteLoss();
         }
-        arrives.run();
+    }
+
+    private void suffer(Hit hit) {
+        int cut = (int) hit.amount();
+        switch (hit.impairment()) {
+            case SPLIT_WRITE -> {
+                arrivesUpTo(cut);
+                deliver(SPLIT_NANOS, cut, data.length);
+            }
+            case JOIN_WRITES -> sender.outgoing.add(JOIN_NANOS, arrives);
+            case TRICKLE, TRICKLE_REPLY -> trickle(TimeUnit.MILLISECONDS.toNanos(hit.amount()));
+            case CUT_OFF, CUT_OFF_REPLY -> {
+                arrivesUpTo(cut);
+                sender.outgoing.add(0, () -> sender.cutOff(hit.impairment() == Impairment.CUT_OFF_REPLY));
+            }
+            case HANG, STALL_REPLY -> {
+                arrivesUpTo(hit.impairment() == Impairment.HANG ? 0 : cut);
+                sender.fallSilent(Path.State.HUNG);
+            }
+            case LOSE_CONNECT, LOSE_CLOSE, BLACK_HOLE -> {
+                sender.fallSilent(Path.State.DARK);
+                sender.passes(kind);
+                noteLoss();
+            }
+            default -> {
+                sender.peer().impairments.add(hit);
+                sender.outgoing.add(0, arrives);
+            }
+        }
+    }
+
+    private void trickle(long nanos) {
+        destination().host().loseContact();
+        long pieces = Math.min(TRICKLE_PIECES, data.length);
+        for (long i = 0; i < pieces; i++) {
+            deliver(nanos * (i + 1) / pieces, (int) (data.length * i / pieces), (int) (data.length * (i + 1) / pieces));
+        }
+    }
+
+    private void arrivesUpTo(int end) {
+        if (end == 0) {
+            noteLoss();
+        } else {
+            note(Note.Kind.LOSS, "receives only " + end + " of " + data.length + " bytes from " + source().name());
+            deliver(0, 0, end);
+        }
+    }
+
+    private void deliver(long delayNanos, int from, int to) {
+        byte[] piece = Arrays.copyOfRange(data, from, to);
+        sender.outgoing.add(delayNanos, () -> sender.peer().receive(piece));
+    }
+
+    private void noteLoss() {
+        note(Note.Kind.FAILED_CALL, "");
+    }
+
+    private void noteEnd() {
+        if (isEnd() && !sender.isRoutineEnd(kind) && !sender.peerNode.isService()) {
+            String end = !sender.isEstablished() ? "has failed" : kind == Kind.RESET ? "is reset" : "is closed";
+            note(Note.Kind.ACTION, "learns that its connection with " + sender.node().name() + " " + end);
+        }
+    }
+
+    private void note(Note.Kind noteKind, String text) {
+        sender.port.log().notes().add(noteKind, text, "");
     }
 
     /** Returns a copy that has no effect, because TCP discards duplicates. */
     @Override
     protected Message copy() {
-        return new Segment(sender, kind, () -> {});
+        return new Segment(sender, Kind.DATA, () -> {});
     }
 
     @Override
@@ -93,9 +207,11 @@ final class Segment extends Message {
 
     @Override
     protected void lost() {
-        if (kind != Kind.RESET && isOff(sender.peerNode)) {
-            sender.retransmission.begin(kind == Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
-        } else if (kind != Kind.RESET) {
+        if (kind == Kind.RESET || !sender.passes(kind)) {
+            return;
+        } else if (isOff(sender.peerNode)) {
+            sender.retransmit(kind);
+        } else {
             sender.abort();
         }
     }

@@ -12,13 +12,11 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketImpl;
 import java.net.SocketOption;
-import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /** The implementation of a {@link Socket} or a {@link ServerSocket}. */
 final class SimulatedSocketImpl extends SocketImpl {
@@ -58,7 +56,7 @@ final class SimulatedSocketImpl extends SocketImpl {
 
     @Override
     protected void accept(SocketImpl into) throws IOException {
-        await(state::canAccept, timeoutMillis, "Accept");
+        state.awaitUninterruptibly(state::canAccept, timeoutMillis, "Accept");
         state.accept(((SimulatedSocketImpl) into).state);
     }
 
@@ -79,26 +77,8 @@ final class SimulatedSocketImpl extends SocketImpl {
             throw new UnknownHostException(target.getHostName());
         }
         state.connect(target);
-        await(state.connection::isSettled, millis, "Connect");
+        state.awaitUninterruptibly(state.connection::isSettled, millis, "Connect");
         state.requireEstablished();
-    }
-
-    /** Waits like a real socket, which ignores interrupts, and throws if it is closed. A timeout of 0 is none. */
-    private void await(BooleanSupplier condition, int millis, String operation) throws IOException {
-        boolean interrupted = Thread.interrupted();
-        try {
-            while (!state.await(condition, millis)) {
-                if (!Thread.interrupted()) {
-                    throw new SocketTimeoutException(operation + " timed out");
-                }
-                interrupted = true;
-            }
-            state.requireOpen();
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 
     @Override
@@ -109,7 +89,7 @@ final class SimulatedSocketImpl extends SocketImpl {
                 if (atEnd) {
                     return -1;
                 }
-                await(state.connection::isReadable, timeoutMillis, "Read");
+                state.awaitUninterruptibly(state.connection::isReadable, timeoutMillis, "Read");
                 int count = state.connection.read(into);
                 atEnd = count < 0;
                 return count;
@@ -128,7 +108,7 @@ final class SimulatedSocketImpl extends SocketImpl {
             @Override
             void write(ByteBuffer from) throws IOException {
                 while (from.hasRemaining()) {
-                    await(state.connection::isWritable, 0, "Write");
+                    state.awaitUninterruptibly(state.connection::isWritable, 0, "Write");
                     state.connection.write(from);
                 }
             }

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.net;
 
+import java.net.DatagramSocketImpl;
 import java.net.ProtocolFamily;
 import java.net.SocketException;
 import java.net.SocketImpl;
@@ -31,6 +32,11 @@ public final class SimulatedSockets extends SelectorProvider implements SocketIm
     /** Returns the implementation of a new {@link java.net.ServerSocket}. */
     public SocketImpl createServerSocketImpl() {
         return new SimulatedSocketImpl(new SocketState(caller.get(), true));
+    }
+
+    /** Returns the implementation of a new {@link java.net.DatagramSocket}. */
+    public DatagramSocketImpl createDatagramSocketImpl() {
+        return new SimulatedDatagramImpl(new DatagramState(caller.get()));
     }
 
     @Override
@@ -67,12 +73,12 @@ public final class SimulatedSockets extends SelectorProvider implements SocketIm
     }
 
     @Override
-    public DatagramChannel openDatagramChannel() throws SocketException {
-        throw caller.get().refuse(SocketOwner.OTHER_SOCKET);
+    public DatagramChannel openDatagramChannel() {
+        return new SimulatedDatagramChannel(this, new DatagramState(caller.get()));
     }
 
     @Override
-    public DatagramChannel openDatagramChannel(ProtocolFamily family) throws SocketException {
+    public DatagramChannel openDatagramChannel(ProtocolFamily family) {
         return openDatagramChannel();
     }
 

@@ -1,11 +1,13 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** The state of a socket, which is a listener or a connection. Sockets and channels both use this class. */
-final class SocketState {
+class SocketState {
 
     final SocketOwner host;
     final OptionValues options;
@@ -25,15 +27,19 @@ final class SocketState {
     private final WaitQueue waiting;
     private final Deque<Connection> backlog = new ArrayDeque<>();
     private final List<Runnable> watchers = new ArrayList<>();
-    private InetSocketAddress bound;
+    InetSocketAddress bound;
     private Listener listener;
     private boolean closed;
     private boolean denied;
 
     /** @param listens true for a server socket */
     SocketState(SocketOwner host, boolean listens) {
+        this(host, OptionValues.ofTcp(listens));
+    }
+
+    SocketState(SocketOwner host, OptionValues options) {
         this.host = host;
-        options = new OptionValues(listens);
+        this.options = options;
         waiting = host.newWaitQueue();
         host.opened(this::close);
     }
@@ -43,7 +49,7 @@ final class SocketState {
         watchers.add(watcher);
     }
 
-    private void changed() {
+    void changed() {
         waiting.signal();
         watchers.forEach(Runnable::run);
     }
@@ -56,6 +62,24 @@ final class SocketState {
     boolean await(BooleanSupplier condition, int timeoutMillis) {
         return waiting.await(() -> closed || condition.getAsBoolean(),
                 timeoutMillis == 0 ? WaitQueue.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+    }
+
+    /** Waits like a real socket, which ignores interrupts, and throws if it is closed. A timeout of 0 is none. */
+    void awaitUninterruptibly(BooleanSupplier condition, int millis, String operation) throws IOException {
+        boolean interrupted = Thread.interrupted();
+        try {
+            while (!await(condition, millis)) {
+                if (!Thread.interrupted()) {
+                    throw new SocketTimeoutException(operation + " timed out");
+                }
+                interrupted = true;
+            }
+            requireOpen();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     void requireOpen() throws SocketException {
@@ -112,7 +136,9 @@ final class SocketState {
 
     /** Throws unless the other end has accepted the connection. */
     void requireEstablished() throws ConnectException {
-        if (!connection.isEstablished()) {
+        if (!connection.isEstablished() && connection.hasTimedOut()) {
+            throw new ConnectException("Connection timed out");
+        } else if (!connection.isEstablished()) {
             throw new ConnectException(host.network().mayBeReal(connection.remote)
                     ? "Connection refused: no simulated node or service listens at " + connection.remote
                             + (denied ? " " + UncontrolledBehavior.REFUSED : "")

@@ -1,5 +1,8 @@
 package dev.heddle.jvm.net;
 
+import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
+import dev.heddle.harness.delivery.Impairment;
+import dev.heddle.harness.delivery.Impairments;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.world.Port;
 import java.net.BindException;
@@ -7,13 +10,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -24,21 +27,18 @@ import java.util.stream.Stream;
 /**
  * The hosts, ports and connections of one execution.
  *
- * <p>Each node is a host with the node's name and an address like {@code 10.0.0.1}. Applications are often configured
+ * <p>Each node is one of the {@link Hosts}, with the node's name. Applications are often configured
  * to run all their nodes on one machine, so a loopback address also reaches the other nodes, if the calling node does
  * not listen on the port itself.
  */
-public final class TcpNetwork {
+public final class TcpNetwork implements Impairments.Sockets {
 
     private static final int FIRST_FREE_PORT = 49_152;
     private static final int FREE_PORTS = 16_000;
-    /** The second byte of the addresses of nodes, and of the host names of services. */
-    private static final int NODES = 0;
-    private static final int SERVICES = 1;
 
     private final Port port;
-    private final List<Node> nodes;
-    private final Map<String, InetAddress> names = new HashMap<>();
+    private final Hosts hosts;
+    private final UdpNetwork udp;
     private final List<Listener> listeners = new ArrayList<>();
     /** The ports that have been bound in this execution, even if they are free again. */
     private final Set<Integer> usedPorts = new HashSet<>();
@@ -51,12 +51,14 @@ public final class TcpNetwork {
 
     public TcpNetwork(Port port, List<Node> nodes) {
         this.port = port;
-        this.nodes = nodes;
+        hosts = new Hosts(nodes);
+        udp = new UdpNetwork(port, hosts);
     }
 
     /** Forgets the last execution. */
     public void reset() {
-        names.clear();
+        hosts.reset();
+        udp.reset();
         listeners.clear();
         usedPorts.clear();
         connections.clear();
@@ -69,34 +71,30 @@ public final class TcpNetwork {
     /** Frees the ports of a node that has crashed, and resets its connections unless it has lost power. */
     public void crashed(Node node) {
         listeners.removeIf(listener -> listener.node() == node);
+        udp.crashed(node);
         List.copyOf(connections).stream().filter(open -> open.node() == node && !open.isOver())
                 .forEach(node.hasLostPower() ? Connection::losePower : Connection::abort);
     }
 
-    // ---- names ----
-
-    /** Returns the address of a node. */
-    public static InetAddress addressOf(Node node) {
-        return address(node.name(), NODES, node.index() + 1);
+    public Hosts hosts() {
+        return hosts;
     }
 
-    private static InetAddress address(String name, int network, int number) {
-        try {
-            return InetAddress.getByAddress(name, new byte[] {10, (byte) network, (byte) (number >> 8), (byte) number});
-        } catch (UnknownHostException e) {
-            throw new AssertionError(e);
+    UdpNetwork udp() {
+        return udp;
+    }
+
+    @Override
+    public List<Connection> flows(Impairment impairment) {
+        return connections.stream().filter(connection -> connection.isSubjectTo(impairment)).toList();
+    }
+
+    @Override
+    public void stopFaults() {
+        for (Connection connection : connections) {
+            connection.impairments.clear();
+            Stream.of(connection, connection.peer()).filter(Objects::nonNull).forEach(end -> end.outgoing.hurry());
         }
-    }
-
-    /** Gives a node another host name, unless the name is taken. */
-    public void name(Node node, String host) {
-        names.putIfAbsent(host, address(host, NODES, node.index() + 1));
-    }
-
-    /** Returns the address of a host name, or null if no node and no service has that name. */
-    public InetAddress resolve(String host) {
-        return nodes.stream().filter(node -> node.name().equals(host)).findFirst().map(TcpNetwork::addressOf)
-                .orElse(names.get(host));
     }
 
     // ---- listening ----
@@ -138,11 +136,9 @@ public final class TcpNetwork {
      * @param service null to refuse all connections
      */
     public void route(String host, int portNumber, Node service) {
-        InetAddress known = host.matches("localhost|[0-9.]+")
+        InetAddress address = host.matches("localhost|[0-9.]+")
                 ? new InetSocketAddress(host, portNumber).getAddress()
-                : resolve(host);
-        InetAddress address =
-                known != null ? known : names.computeIfAbsent(host, name -> address(name, SERVICES, names.size() + 1));
+                : hosts.home(hosts.ofService(host, service));
         usedPorts.add(portNumber);
         services.put(new InetSocketAddress(address, portNumber), service);
     }
@@ -178,16 +174,23 @@ public final class TcpNetwork {
      * has bound its port in this execution. All ports of a node are simulated, whether they are open or closed.
      */
     public boolean mayBeReal(InetSocketAddress address) {
-        return nodeAt(address.getAddress()).isEmpty() && !wasBound(address.getPort());
+        return hosts.nodeAt(address.getAddress()).isEmpty() && !wasBound(address.getPort());
     }
 
-    /** Returns true if an address belongs to a service, or to a node whose machine has power. */
-    public boolean isUp(InetAddress address) {
-        return nodeAt(address).map(node -> !Segment.isOff(node)).orElseGet(() -> names.containsValue(address));
-    }
-
-    private Optional<Node> nodeAt(InetAddress address) {
-        return nodes.stream().filter(node -> addressOf(node).equals(address)).findFirst();
+    /**
+     * Returns true if an address leads to a service or another server of the scenario.
+     *
+     * @param ports the ports that may be meant; they matter only for a loopback address, which all nodes share
+     */
+    public boolean leadsToServer(String host, Set<Integer> ports) {
+        if (host.matches("localhost|127\\.0\\.0\\.1")) {
+            return ports.stream().anyMatch(number -> on(number).anyMatch(listener -> listener.node().isBlackBox())
+                    || services.get(new InetSocketAddress(InetAddress.getLoopbackAddress(), number)) != null);
+        }
+        InetAddress address = hosts.resolve(host);
+        return address != null && hosts.nodeAt(address).filter(Node::isServer).isPresent()
+                || services.entrySet().stream().filter(route -> route.getValue() != null)
+                        .anyMatch(route -> route.getKey().getHostString().equals(host));
     }
 
     /** Returns the ports on which a node listens, in ascending order. */
@@ -214,11 +217,19 @@ public final class TcpNetwork {
                 .filter(listener -> listener.address().equals(to) || loopback && listener.isWildcard()
                         && (listener.node() == from || !listener.node().isService()))
                 .min(Comparator.comparing(listener -> listener.node() != from)).orElse(null);
-        Node node = services.getOrDefault(to, nodeAt(to.getAddress()).orElse(known == null ? null : known.node()));
-        InetSocketAddress local = new InetSocketAddress(loopback ? InetAddress.getLoopbackAddress() : addressOf(from),
+        Node node = services.getOrDefault(new InetSocketAddress(hosts.home(to.getAddress()), to.getPort()),
+                hosts.nodeAt(to.getAddress()).orElse(known == null ? null : known.node()));
+        InetSocketAddress local = new InetSocketAddress(
+                loopback ? InetAddress.getLoopbackAddress() : hosts.addressOf(from),
                 bound == null ? freePort() : bound.getPort());
         Connection connection = new Connection(port, from, node, new Connection.Addresses(local, to));
-        connection.tap = node != null && !from.isServer() && taps.containsKey(node.index())
+        if (hosts.isVacated(to.getAddress())) {
+            connection.path.set(Path.State.DARK);
+        }
+        if (node != null) {
+            port.remark((port.impairments().reach(from, node) ? Protocol.TCP : Protocol.LOOPBACK).remark());
+        }
+        connection.tap = node != null && !from.isBlackBox() && taps.containsKey(node.index())
                 ? taps.get(node.index()).get() : null;
         return open(connection, () -> listenerOf(node, to));
     }

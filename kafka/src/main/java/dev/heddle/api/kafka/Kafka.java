@@ -59,6 +59,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     private final Map<String, Integer> topics = new TreeMap<>();
     private final Map<String, String> overrides = new TreeMap<>();
     private int count;
+    private boolean tls;
     private Supplier<Program> release = Kafka::fromMaven;
     private Program program;
     private List<ProcessSpec> servers;
@@ -115,6 +116,14 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     }
 
     /**
+     * Makes clients connect with {@code security.protocol=SSL}. All processes trust the brokers' certificate. Heddle
+     * cannot read such connections, so explanations omit their requests, and {@link #acknowledged} is not available.
+     */
+    public Kafka tls() {
+        return set(() -> tls = true);
+    }
+
+    /**
      * Takes the brokers from jars, so that Maven is not needed.
      *
      * @param classPath the jars of Kafka {@value #VERSION}, such as {@code kafka/libs/*}
@@ -132,7 +141,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
 
     private Kafka set(Runnable change) {
         if (servers != null) {
-            throw new IllegalArgumentException("cannot change Kafka after its first use; configure it before uses(…)");
+            throw new IllegalArgumentException("cannot change Kafka after its first use; set it up before uses(…)");
         }
         change.run();
         return this;
@@ -171,7 +180,8 @@ public final class Kafka implements Service<Map<String, List<String>>> {
 
             @Override
             public void execute(Object command, Consumer<Object> answer) {
-                if (!(command instanceof Produce produce)) {
+                Object full = command instanceof Produce plain ? new Produce.WithHeaders(plain, Map.of()) : command;
+                if (!(full instanceof Produce.WithHeaders produce)) {
                     throw HookError.wrong("the command " + command, "is sent to Kafka, which takes only Produce");
                 }
                 brokers.produce(index, produce, answer);
@@ -192,8 +202,14 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     @Override
     public void start(ServiceContext context) {
         var layout = new KafkaBrokers.Layout(
-                IntStream.range(0, count).mapToObj(this::advertised).toList(), topics, overrides);
+                IntStream.range(0, count).mapToObj(this::advertised).toList(), topics, overrides, tlsHosts());
         brokers = load(program, layout);
+    }
+
+    private List<String> tlsHosts() {
+        return !tls ? List.of()
+                : Stream.concat(IntStream.range(0, count).mapToObj(this::advertised), configured.stream())
+                        .map(InetSocketAddress::getHostString).distinct().toList();
     }
 
     /** Returns brokers that have not started yet, on the class path of a program. */
@@ -242,6 +258,10 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      * transaction count once its commit is acknowledged.
      */
     public List<KafkaRecord> acknowledged(String topic) {
+        if (tls) {
+            throw HookError.wrong("a property", "reads the acknowledged records of " + topic
+                    + ", which TLS hides; remove tls(), or compare the topic with the application's answers");
+        }
         return ReadStates.queried("the acknowledged part of " + topic, running().acknowledged(topic));
     }
 

@@ -19,9 +19,11 @@ public interface KafkaBrokers {
      * @param addresses the unresolved address of each broker, whose host is the name of its node
      * @param topics the number of partitions, by topic
      * @param overrides entries of {@code server.properties}
+     * @param tlsHosts the names in the brokers' certificate; empty if clients connect without TLS
      */
     @Experimental
-    record Layout(List<InetSocketAddress> addresses, Map<String, Integer> topics, Map<String, String> overrides) {}
+    record Layout(List<InetSocketAddress> addresses, Map<String, Integer> topics, Map<String, String> overrides,
+            List<String> tlsHosts) {}
 
     /** Runs the broker with an index in the calling process, until that broker has shut down. */
     void run(int broker) throws Exception;
@@ -33,7 +35,7 @@ public interface KafkaBrokers {
     boolean isReady(int broker);
 
     /** Produces a record from a broker's process, and passes on the stored record or an exception. */
-    void produce(int broker, Produce command, Consumer<Object> answer);
+    void produce(int broker, Produce.WithHeaders command, Consumer<Object> answer);
 
     /** Returns the names of the application's topics. */
     SortedSet<String> topics();

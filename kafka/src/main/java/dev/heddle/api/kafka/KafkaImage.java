@@ -34,7 +34,7 @@ final class KafkaImage implements ContainerImage {
         settings.put("advertised.listeners", "PLAINTEXT://localhost:" + port);
         settings.put("controller.quorum.voters", "1@" + controller);
         KafkaBrokers broker = Kafka.load(program(), new KafkaBrokers.Layout(
-                List.of(InetSocketAddress.createUnresolved("localhost", port)), Map.of(), settings));
+                List.of(InetSocketAddress.createUnresolved("localhost", port)), Map.of(), settings, List.of()));
         if (!container.image().isFrom("apache/kafka.*") || !container.image().tag().equals(Kafka.VERSION)) {
             container.runsInstead("Kafka " + Kafka.VERSION);
         }

@@ -5,13 +5,17 @@ import dev.heddle.harness.schedule.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Map;
 
 /**
  * A record of a topic. Its key and its value are texts in UTF-8, or null. Bytes that are not printable text appear as
  * {@code <binary>} and their hexadecimal digits.
+ *
+ * @param headers the last value of each header, in the same form
  */
 @Experimental
-public record KafkaRecord(String topic, int partition, long offset, String key, String value) {
+public record KafkaRecord(String topic, int partition, long offset, String key, String value,
+        Map<String, String> headers) {
     private static final String BINARY = "<binary>";
 
     /** Returns the text of a key or value, or null for null. */

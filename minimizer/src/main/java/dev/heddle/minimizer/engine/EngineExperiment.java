@@ -1,5 +1,6 @@
 package dev.heddle.minimizer.engine;
 
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
@@ -80,6 +81,9 @@ public final class EngineExperiment implements Experiment {
         plausible = command -> {
             Predicate<Command> redirected = known -> known.node().equals(command.node())
                     || workload.canRedirect(known.text(), known.node(), command.node());
+            if (command.startsSession()) {
+                return sent.stream().anyMatch(known -> known.node().equals(command.node()));
+            }
             // Renaming a node can change the text too, and then any command may have been the original.
             return byText.containsKey(command.text())
                     ? byText.get(command.text()).stream().anyMatch(redirected)
@@ -143,7 +147,7 @@ public final class EngineExperiment implements Experiment {
                 violated.violation(),
                 timed ? Collections.nCopies(events.size(), Step.UNRELATED) : causes.steps(world, events),
                 timed || violated.liveness() ? List.of() : causes.after(events.size()),
-                causes.size() + (world.nodes().stream().anyMatch(node -> node.isServer() && !node.isService())
+                causes.size() + (world.nodes().stream().anyMatch(Node::isBlackBox)
                         ? SERVER_START_STEPS : 0));
     }
 

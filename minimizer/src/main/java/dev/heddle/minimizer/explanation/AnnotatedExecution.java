@@ -59,6 +59,7 @@ final class AnnotatedExecution implements StepListener {
     /** The steps of the deeds so far. A message to an actor that has not started is created long after its send. */
     private final Map<String, Integer> actions = new HashMap<>();
     private final BitSet ofServers = new BitSet();
+    private final BitSet ofClients = new BitSet();
     private final BitSet toServices = new BitSet();
     private int clientEvents;
     private ExecutionRecord record;
@@ -110,8 +111,9 @@ final class AnnotatedExecution implements StepListener {
         List<Note> own = new ArrayList<>(world.log().notes().take());
         own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world));
         Node acting = world.acted() < 0 ? null : world.nodes().get(world.acted());
-        if (acting != null && !acting.isService()
-                && (acting.isServer() || action instanceof Pending step && step.receiver().isOnServer())) {
+        ofClients.set(size(), acting != null && acting.isClient());
+        if (acting != null
+                && (acting.isBlackBox() || action instanceof Pending step && step.receiver().isInBlackBox())) {
             ofServers.set(size());
             own.removeIf(note -> note.kind() != Kind.LOSS);
         }
@@ -272,6 +274,11 @@ final class AnnotatedExecution implements StepListener {
     /** Returns true for a step of a server. Only its effects on clients and on the property are told. */
     boolean isOfServer(int step) {
         return ofServers.get(step);
+    }
+
+    /** Returns true for a step on the machine of a client that is code. */
+    boolean isOfClient(int step) {
+        return ofClients.get(step);
     }
 
     /** Returns true if a step calls a service or gets its reply. The service's own step tells what the call does. */

@@ -106,7 +106,7 @@ final class Deeds {
             }
         }
         StepRecord record = execution.step(step);
-        record.output().answers().forEach(
+        record.output().answers().stream().filter(answer -> !execution.isOfClient(step)).forEach(
                 answer -> deeds.add(plain(Kind.CHANGE, "answers " + answer.client() + " with " + answer.text())));
         Stream.ofNullable(record.output().uncaught()).forEach(thrown -> deeds.add(new Note(Kind.LOSS,
                 "throws " + (step == end ? thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")
@@ -161,7 +161,7 @@ final class Deeds {
         return switch (note.text().split(" ")[0]) {
             case "stops" -> note.kind() == Kind.ACTION && note.place().isEmpty()
                     && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
-            case "calls" -> note.place().isEmpty();
+            case "calls" -> note.place().isEmpty() && !execution.isOfClient(step);
             case "[Consumer", "[Producer" -> note.about().equals("INFO");
             case "No" -> note.text().startsWith("No default snapshot store");
             case "loses" -> execution.event(step) instanceof Crash;

@@ -113,7 +113,8 @@ final class NearestPass {
 
     private Found without(int index) {
         return check(replacing(index), null, At.plain(events.get(index)) instanceof Command command
-                ? command.client() + " does not send " + command.text()
+                ? command.startsSession() ? "the session of " + command.node() + " does not take place"
+                        : command.client() + " does not send " + command.text()
                 : "step " + (stepOf(index) + 1) + " does not happen", stepOf(index));
     }
 

@@ -14,6 +14,7 @@ import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
@@ -177,7 +178,8 @@ public final class Sentences {
             return own ? OWN : unusual || runsApplication || !done.isEmpty() ? MINOR : SILENT;
         } else if (event instanceof Fire fire) {
             boolean placed = runsApplication || !origin.site().callee().matches("|create|apply");
-            boolean routine = execution.isRoutine(fire) || isMachinery(fire) || fire.timer().matches("wake-up|main");
+            boolean routine =
+                    execution.isRoutine(fire) || isMachinery(fire) || fire.timer().matches("wake-up|main|tcp-.*|dns");
             return own && (placed || execution.step(step).chosen()) ? OWN : routine && done.isEmpty() ? SILENT : MINOR;
         } else if (event instanceof Run run) {
             boolean resumesAtLine = run.resumesAt() != null && run.resumesAt().contains(":");
@@ -263,7 +265,7 @@ public final class Sentences {
 
     /** Returns the words for a command, a fault or another event that no actor handles. */
     String happening(Event event) {
-        if (event instanceof Command command) {
+        if (event instanceof Command command && !command.startsSession()) {
             return command.client() + " sends " + command.text() + " to " + command.node();
         } else if (event instanceof Handover handover) {
             return Optional.of(occasion(handover, name(handover.owner()))).filter(words -> !words.isEmpty())
@@ -280,6 +282,9 @@ public final class Sentences {
             String from = name(deliver.message().from().endsWith("/user") && origin.step() >= 0
                     ? execution.owner(origin.step())
                     : deliver.message().from());
+            if (SessionPlan.parse(deliver.message().text()).isPresent()) {
+                return actor + " begins a session";
+            }
             String text = Excerpt.of(plain(deliver.message().text()), MAX_RECEIVED_LENGTH);
             return text.equals("AsyncInput") ? "" : actor + " gets " + text
                     + (from.equals(actor) ? "" : " from " + from);
@@ -324,7 +329,8 @@ public final class Sentences {
     /** Returns the name that stories have for an actor or thread of a schedule. */
     public static String name(String owner) {
         return TestProgram.isTestThread(owner) ? "the test" : MACHINERY.matcher(owner).replaceFirst("")
-                .replaceFirst("^" + TestProgram.NODE + "/", "").replaceFirst("^user$", "the guardian")
+                .replaceFirst("^" + TestProgram.NODE + "/user$", "the guardian")
+                .replaceFirst("^" + TestProgram.NODE + "/", "")
                 .replaceFirst("(.*)/~flow.*", "a stream of $1").replaceFirst("[^/]*\\.([\\w-]*dispatcher-\\d+)$", "$1");
     }
 

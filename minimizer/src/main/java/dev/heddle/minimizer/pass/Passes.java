@@ -44,6 +44,9 @@ public final class Passes {
         Pass singles = new Singles();
         List<Pass> shrinking = new ArrayList<>(
                 List.of(new WholeRounds(), Chunks.removed(), new FewerNodes(), new MilderFaults(), singles));
+        if (EarlierFaults.lastSession(start.events(), start.events().size()) >= 0) {
+            shrinking.add(2, new EarlierFaults());
+        }
         if (start.length() > COSTLY) {
             shrinking.add(1, new WholeKinds());
             return new Plan(shrinking, List.of(singles), singles, new Retime());

@@ -78,9 +78,9 @@ public final class PostgresServer {
         if (host.process().node().isService()) {
             host.port().remark(new Remark(Remark.Topic.OFFERED, host.owner().name()));
         }
-        host.port().runsServer(PRODUCT, majorVersion());
+        host.port().dependsOn(PRODUCT, majorVersion());
         host.port().remark(new Remark(Remark.Topic.SOUGHT,
-                "PostgreSQL's replicas, its power loss, the loss of idle connections, and races between the"
+                "PostgreSQL's replicas, its power loss, and races between the"
                         + " rows of two statements (not simulated)"));
     }
 

@@ -99,7 +99,7 @@ public final class NodeAddresses {
     private void assign(Node node, SystemAddress address) {
         if (owners.putIfAbsent(address, node) == null) {
             names.put(address.toString(), node.name());
-            tcp.name(node, address.host());
+            tcp.hosts().name(node, address.host());
             awaited.getOrDefault(address, List.of()).forEach(Runnable::run);
             awaited.remove(address);
         }

@@ -11,6 +11,7 @@ import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.system.client.Sessions;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +31,13 @@ final class CommandRouter {
     private final SimulatedProcess process;
     private final Definition scenario;
     private final ProcessSettings.Companion companion;
+    private final Sessions sessions;
     private final Port port;
     private final List<ArrivedCommand> waiting = new ArrayList<>();
     private boolean open;
 
-    CommandRouter(ProcessHost host, Definition scenario) {
+    CommandRouter(ProcessHost host, Definition scenario, Sessions sessions) {
+        this.sessions = sessions;
         this.host = host;
         this.scenario = scenario;
         process = host.process();
@@ -62,6 +65,9 @@ final class CommandRouter {
     private void send(ArrivedCommand command, boolean arriving) {
         if (companion != null) {
             execute(command);
+            return;
+        } else if (process.node().isClient()) {
+            sessions.start(command.arrived(), scenario.process(process.node().index()).client);
             return;
         }
         HttpCommand request = command.path().isEmpty()

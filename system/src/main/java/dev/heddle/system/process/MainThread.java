@@ -15,11 +15,15 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.tls.Certificates;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The thread that runs the application's start-up code in one process. It may wait like any other thread. */
 final class MainThread {
@@ -61,9 +65,12 @@ final class MainThread {
         ProcessSettings settings = scenario.process(node.index());
         settings.properties.forEach(System::setProperty);
         for (Map.Entry<String, String> file : settings.files.entrySet()) {
-            Path path = Path.of(file.getKey()).toAbsolutePath();
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, file.getValue());
+            write(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
+        }
+        List<String> names =
+                Stream.concat(Stream.of(node.name(), "localhost", "127.0.0.1"), settings.hosts.stream()).toList();
+        for (Map.Entry<String, String> store : settings.keyStores.entrySet()) {
+            write(store.getKey(), Certificates.keyStore(names, store.getValue()));
         }
         if (usesLauncher()) {
             return scenario.launcher.get();
@@ -73,9 +80,15 @@ final class MainThread {
         return null;
     }
 
+    private static void write(String file, byte[] contents) throws IOException {
+        Path path = Path.of(file).toAbsolutePath();
+        Files.createDirectories(path.getParent());
+        Files.write(path, contents);
+    }
+
     private boolean usesLauncher() {
         return scenario.launcher != null && scenario.process(node.index()).program == null
-                && node.version() != AppVersion.OLD && !node.isService();
+                && node.version() != AppVersion.OLD && !node.isService() && !node.isClient();
     }
 
     @SuppressWarnings("unchecked")
@@ -91,7 +104,8 @@ final class MainThread {
         } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable thrown) {
-            if (host.isStopping() || InjectedException.causes(thrown) || port.excusesOutage(thrown)) {
+            if (host.isStopping() || InjectedException.causes(thrown) || port.excusesOutage(thrown)
+                    || excusesLostContact(thrown)) {
                 host.restart();
                 return;
             }
@@ -109,6 +123,19 @@ final class MainThread {
             ended = true;
         }
         returned(started);
+    }
+
+    /**
+     * Returns true, and leaves a remark, if a server gives up before it opens its port, after a fault has hit one of
+     * its connections or lookups. Frameworks such as Hibernate do not pass on the cause.
+     */
+    private boolean excusesLostContact(Throwable thrown) {
+        boolean excused = thrown instanceof Exception && node.host().hasLostContact() && host.health.hasYetToListen();
+        if (excused) {
+            port.remark(new Remark(Remark.Topic.SOUGHT, "a failed start was blamed on a fault of the network (check the"
+                    + " recovery with Property.staysAvailable)"));
+        }
+        return excused;
     }
 
     private void blameScenarioIfStarting(Throwable thrown) {
@@ -139,7 +166,7 @@ final class MainThread {
      * that the process may have noticed, or in any execution but the first, a failure is a violation.
      */
     private boolean mayAlwaysFail() {
-        return host.isInFirstExecution()
+        return host.isInFirstExecution() && !node.host().hasLostContact()
                 && (port.faultFree() || port.nowNanos() == begunNanos);
     }
 

@@ -95,6 +95,11 @@ final class ProcessHealth {
         return hasNoWayIn() && !host.plugin.wasMember();
     }
 
+    /** Returns true if clients call the application, and this process has neither a port nor an actor for them. */
+    boolean hasYetToListen() {
+        return (getsCommands() || scenario.hasClients()) && !tookCommand && !listens() && !hasServed();
+    }
+
     private boolean hasNoWayIn() {
         return getsCommands() && !tookCommand && !listens() && !endedByItself() && !hasServed();
     }

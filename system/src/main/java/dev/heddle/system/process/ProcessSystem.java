@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.client.Sessions;
 import dev.heddle.system.cluster.ClusterEnvironment;
 import dev.heddle.system.scenario.DefinedScenario;
 import dev.heddle.system.scenario.ScenarioSystem;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A system under test in which each node is a process that runs the application's start-up code. */
@@ -38,6 +40,7 @@ public final class ProcessSystem extends ScenarioSystem {
     private final UpgradeRemarks upgrades;
     private final StartRemarks starts = new StartRemarks();
     private ClusterEnvironment cluster;
+    private Sessions sessions;
 
     /** The time for which the next process of each node has to wait. */
     private final long[] pauseNanos;
@@ -57,10 +60,19 @@ public final class ProcessSystem extends ScenarioSystem {
         world.log().onError(this::logged);
         this.installations = installations;
         cluster = new ClusterEnvironment(definition, world, jvm.tcp());
+        sessions = newSessions();
+        world.nodes().forEach(node -> node.host().markAsProcess());
         world.nodes().stream().filter(node -> installations.get(node.index()).old() != null)
                 .forEach(node -> node.deploy(AppVersion.OLD));
         installations.stream().flatMap(node -> Stream.of(node.current(), node.old())).filter(Objects::nonNull)
                 .forEach(one -> deployments.computeIfAbsent(one, unknown -> one.plugin().apply(world)));
+    }
+
+    private Sessions newSessions() {
+        Supplier<Stream<ProcessHost>> application =
+                () -> Stream.of(hosts).filter(host -> host != null && !host.process().node().isServer());
+        return new Sessions(
+                definition.clientCommands(), new ApplicationPorts(application, definition.ready != null), world.port());
     }
 
     @Override
@@ -71,13 +83,13 @@ public final class ProcessSystem extends ScenarioSystem {
         Installation installation = installations.get(node.index()).of(node.version());
         process.loadsFrom(installation.loader());
         process.runsAlone(settings.environment);
-        settings.hosts.forEach(name -> jvm.tcp().name(node, name));
+        settings.hosts.forEach(name -> jvm.tcp().hosts().name(node, name));
         if (node.isService()) {
             observe(() -> jvm.tcp().route(settings.service.getHostString(), settings.service.getPort(), node));
         }
         ProcessHost host = new ProcessHost(process, world, deployments.get(installation), cluster);
         hosts[node.index()] = host;
-        routers[node.index()] = new CommandRouter(host, definition);
+        routers[node.index()] = new CommandRouter(host, definition, sessions);
         MainThread main = new MainThread(host, routers[node.index()], definition,
                 settings.main == null || node.version() == AppVersion.OLD ? installation.main() : settings.main);
         node.handle(host);
@@ -92,7 +104,8 @@ public final class ProcessSystem extends ScenarioSystem {
             }
         });
         jvm.becomesConcurrent();
-        long micros = world.size() == 1 || node.isService() ? 0 : Math.floorMod(seed, MAX_START_MICROS);
+        long micros =
+                world.size() == 1 || node.isService() || node.isClient() ? 0 : Math.floorMod(seed, MAX_START_MICROS);
         host.later("main", pauseNanos[node.index()] + TimeUnit.MICROSECONDS.toNanos(micros),
                 () -> servers.whenReadyFor(host, main::start));
     }
@@ -126,7 +139,9 @@ public final class ProcessSystem extends ScenarioSystem {
     @Override
     protected Message message(Endpoint client, Node node, String text, int operation) {
         // Parse the text now, so that an invalid command is refused even if the node is down.
-        contents(text, definition.clientCommands().nobody());
+        if (!node.isClient()) {
+            contents(text, definition.clientCommands().nobody());
+        }
         upgrades.commandSent();
         String path = receiver(text);
         return new CommandMessage(client, node.endpoint(), text, arrived -> routers[node.index()]
@@ -160,6 +175,7 @@ public final class ProcessSystem extends ScenarioSystem {
         services.reset();
         servers.reset();
         starts.clear();
+        sessions = newSessions();
         cluster = new ClusterEnvironment(definition, world, jvm.tcp());
         close();
     }

@@ -28,12 +28,14 @@ final class Servers {
         world.nodes().stream().filter(node -> scenario.process(node.index()).server).forEach(Node::markAsServer);
         world.nodes().stream().filter(node -> scenario.process(node.index()).service != null)
                 .forEach(Node::markAsService);
+        world.nodes().stream().filter(node -> scenario.process(node.index()).client != null)
+                .forEach(Node::markAsClient);
         reset();
     }
 
     void reset() {
         starting.clear();
-        world.nodes().stream().filter(Node::isServer).forEach(starting::add);
+        world.nodes().stream().filter(node -> node.isServer() && !node.isClient()).forEach(starting::add);
     }
 
     /** Returns true once each server has been ready. */

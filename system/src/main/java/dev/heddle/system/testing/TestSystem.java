@@ -3,6 +3,7 @@ package dev.heddle.system.testing;
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
+import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
@@ -27,6 +28,7 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.system.container.LocalServer;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,11 +77,18 @@ final class TestSystem implements TargetSystem {
         world.history().watch(this::created);
         jvm = new SimulatedJvm(world, program.loader(), initial);
         jvm.races().onFailure(this::raced);
+        if (program.loader() instanceof RewriterOwner owner) {
+            world.network().impairments().allowOnLoopback(Impairment.ofTests(owner.settings().network()));
+        }
     }
 
     @Override
     public void start(Node node) {
         progress = program.begin(world.history()::steps);
+        // A search learns of a fault later than its replay, and both must reach the same verdict.
+        if (!world.network().impairments().onLoopback().stream().allMatch(Impairment::isOrdinary)) {
+            world.port().expectFaults();
+        }
         over = false;
         beginTest();
         process = jvm.start(node, initial.restarted(world::seed, false));

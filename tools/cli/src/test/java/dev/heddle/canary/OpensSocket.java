@@ -2,8 +2,7 @@ package dev.heddle.canary;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
+import java.nio.channels.AsynchronousServerSocketChannel;
 
 /** Opens a socket that is not simulated. */
 public final class OpensSocket extends Canary {
@@ -12,8 +11,8 @@ public final class OpensSocket extends Canary {
     }
 
     private static Object listen() {
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+        try (var socket = AsynchronousServerSocketChannel.open()) {
+            return socket.isOpen();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

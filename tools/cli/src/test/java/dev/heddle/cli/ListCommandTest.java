@@ -32,7 +32,7 @@ class ListCommandTest {
                 "  faults on udp: drop",
                 "faults: crash, partition, sever, reset, drop, duplicate, exception, storage, skew,"
                         + " corrupt, service, delay, pause, shutdown, slow-service, outage, scale-out, upgrade,"
-                        + " too-many-connections")) {
+                        + " too-many-connections, hang, half-open, http-error, new-address, dns")) {
             assertTrue(run.out().lines().anyMatch(line::equals), line + " is missing in " + run.out());
         }
         assertTrue(run.out().contains("\nstrategy random: "), run.out());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.heddle.Heddle;
 import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.Fault;
@@ -14,6 +15,7 @@ import dev.heddle.api.Service;
 import dev.heddle.api.service.HttpService;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -73,11 +75,33 @@ class ServiceNodesTest {
         });
     }
 
+    /** Hibernate drops the driver's exception in this way. */
+    @Test
+    void aServerStartsAgainIfAFaultHasFailedItsStart() {
+        Heddle.settings().seed(1).executions(30).jobs(1).check(() -> Scenario.processes(1, () -> {
+            try {
+                for (int i = 0; i < 5; i++) {
+                    Thread.sleep(500);
+                    get("http://rates.example.com/");
+                }
+            } catch (IOException e) {
+                throw new IllegalStateException("unable to determine the dialect");
+            }
+            HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
+            server.createContext("/", exchange -> {
+                exchange.sendResponseHeaders(200, -1);
+                exchange.close();
+            });
+            server.start();
+        }).clientsSend(rng -> "GET /").uses(answering("http://rates.example.com", "1.08")).tolerates(Fault.CRASH));
+    }
+
     @Test
     void aFailedCallReachesAServiceWithOrdinarySockets() {
         finds("Connection reset", () -> repeating(() -> {
             try (Socket socket = new Socket("counter", 7)) {
-                assertEquals(1, socket.getInputStream().read());
+                // The same fault also cuts replies off with an orderly close.
+                assertTrue(List.of(1, -1).contains(socket.getInputStream().read()));
             }
         }).uses(Service.node("counter", 7, () -> {
             try (ServerSocket server = new ServerSocket(7)) {

@@ -7,9 +7,10 @@ import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.Hooks;
 import dev.heddle.api.service.HttpCall;
 import dev.heddle.api.service.HttpService;
+import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
 import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.net.Connection;
 import dev.heddle.jvm.service.ServiceProcess;
+import dev.heddle.jvm.tls.TlsServerStream;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /** An HTTP server on a node of its own. Its state survives the crashes of that node. */
 public final class HttpEndpoint<S> implements HttpService<S> {
@@ -36,9 +38,9 @@ public final class HttpEndpoint<S> implements HttpService<S> {
         this.url = URI.create(url);
         this.factory = factory;
         this.responses = responses;
-        if (this.url.getHost() == null || responses != null && !"http".equals(this.url.getScheme())) {
-            throw new IllegalArgumentException("a simulated service needs a URL like http://payments:8080, not '" + url
-                    + "'; if the application uses https, change its URL with Scenario.config");
+        if (this.url.getHost() == null || responses != null && !url.matches("https?://.*")) {
+            throw new IllegalArgumentException("invalid URL of a simulated service: '" + url
+                    + "'; write it like http://payments:8080 or https://api.example.com");
         }
     }
 
@@ -48,7 +50,7 @@ public final class HttpEndpoint<S> implements HttpService<S> {
             HttpCall call = new HttpCall(request.word(0), request.word(1), request.headers(), request.text());
             HttpAnswer answer = Hooks.required("the service " + url, () -> own.apply(call));
             return CompletableFuture.completedFuture(
-                    HttpMessage.of("HTTP/1.1 " + answer.status() + " ", Map.of(), answer.body()));
+                    HttpMessage.of("HTTP/1.1 " + answer.status() + " ", answer.headers(), answer.body()));
         });
     }
 
@@ -63,9 +65,21 @@ public final class HttpEndpoint<S> implements HttpService<S> {
     @Override
     public List<ProcessSpec> servers() {
         return responses == null ? List.of() : List.of(Service.node(url.getHost(), port(), () -> {
-            ServiceProcess.current(port()).listen(connection -> new Exchanges(connection)::read);
+            SSLContext tls = "https".equals(url.getScheme()) ? TlsServerStream.contextOf(url.getHost()) : null;
+            ServiceProcess server = ServiceProcess.current(port());
+            server.port().remark(Protocol.HTTP.remark());
+            server.listen(connection -> new HttpExchanges(connection, tls, this::respond)::read);
             ServiceProcess.serveForever();
         }));
+    }
+
+    private CompletionStage<HttpMessage> respond(HttpMessage request) {
+        return CompletableFuture.completedFuture(request).thenCompose(arrived -> responses.apply(state, arrived))
+                .whenComplete((response, failure) -> {
+                    if (failure != null) {
+                        Hooks.failUnlessInjected("the service " + url, failure.getCause());
+                    }
+                });
     }
 
     private int port() {
@@ -80,43 +94,5 @@ public final class HttpEndpoint<S> implements HttpService<S> {
     @Override
     public String toString() {
         return url.getHost();
-    }
-
-    /** The requests of one connection, which are handled one after the other. */
-    private final class Exchanges {
-
-        private final HttpParser parser = new HttpParser(false);
-        private final Connection connection;
-        private boolean busy;
-
-        Exchanges(Connection connection) {
-            this.connection = connection;
-        }
-
-        void read() {
-            parser.add(connection.takeBytes());
-            HttpMessage request = busy ? null : parser.next();
-            if (request != null) {
-                busy = true;
-                handle(request);
-            } else if (!busy && connection.hasInputEnded()) {
-                connection.close();
-            }
-        }
-
-        private void handle(HttpMessage request) {
-            boolean head = request.word(0).equals("HEAD");
-            CompletableFuture.completedFuture(request).thenCompose(arrived -> responses.apply(state, arrived))
-                    .whenComplete((response, failure) -> {
-                        busy = false;
-                        if (failure == null) {
-                            connection.writeAll(head ? response.head() : response.bytes());
-                            read();
-                        } else {
-                            connection.abort();
-                            Hooks.failUnlessInjected("the service " + url, failure.getCause());
-                        }
-                    });
-        }
     }
 }

@@ -2,14 +2,17 @@ package dev.heddle.api.internal.http;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A request or a response.
  *
  * @param firstLine the request line or the status line
- * @param headers the values by name; the case of names is ignored
+ * @param headers the values by name; the case of names is ignored. A value with several lines stands for several
+ *     headers, as {@code Set-Cookie} needs.
  */
 public record HttpMessage(String firstLine, Map<String, String> headers, byte[] body) {
 
@@ -46,11 +49,28 @@ public record HttpMessage(String firstLine, Map<String, String> headers, byte[] 
         return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
     }
 
+    /** Returns the writes of a response whose body has up to two chunks. */
+    List<byte[]> chunks() {
+        Map<String, String> chunked = newHeaders();
+        chunked.putAll(headers);
+        chunked.remove(CONTENT_LENGTH);
+        chunked.put(TRANSFER_ENCODING, "chunked");
+        int half = body.length / 2;
+        return List.of(new HttpMessage(firstLine, chunked, body).head(), half == 0 ? new byte[0] : chunk(0, half),
+                chunk(half, body.length), chunk(0, 0));
+    }
+
+    private byte[] chunk(int from, int to) {
+        return (Integer.toHexString(to - from) + "\r\n" + new String(body, from, to - from, StandardCharsets.ISO_8859_1)
+                + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     /** Returns the bytes before the body, with the length of the body in a header. */
     public byte[] head() {
         StringBuilder head = new StringBuilder(firstLine).append("\r\n");
-        headers.forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
-        if (!headers.containsKey(CONTENT_LENGTH)) {
+        headers.forEach((name, values) -> Stream.of(values.split("\n"))
+                .forEach(value -> head.append(name).append(": ").append(value).append("\r\n")));
+        if (!headers.containsKey(CONTENT_LENGTH) && !headers.containsKey(TRANSFER_ENCODING)) {
             head.append(CONTENT_LENGTH).append(": ").append(body.length).append("\r\n");
         }
         return head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);

@@ -42,7 +42,8 @@ public final class HttpParser {
         Map<String, String> headers = HttpMessage.newHeaders();
         for (String line : lines.subList(1, lines.size())) {
             String[] parts = line.split(":", 2);
-            headers.merge(parts[0], parts[parts.length - 1].strip(), (first, second) -> first + ", " + second);
+            headers.merge(parts[0], parts[parts.length - 1].strip(),
+                    (first, second) -> first + (parts[0].equalsIgnoreCase("Set-Cookie") ? "\n" : ", ") + second);
         }
         StringBuilder body = new StringBuilder();
         int end = readBody(lines.get(0), headers, headEnd + 2 * LINE_END.length(), body);

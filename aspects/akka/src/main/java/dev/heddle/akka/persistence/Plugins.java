@@ -37,6 +37,11 @@ public final class Plugins {
                 : ReadJournals.provider(database, system, overrides.withFallback(system.settings().config()), name);
     }
 
+    /** Returns the configuration of these {@link LeaseSettings}. */
+    public static Config settingsOfLease(Object settings) {
+        return ((LeaseSettings) settings).leaseConfig();
+    }
+
     /** Returns a lease with these {@link LeaseSettings}. */
     public static Object createLease(DatabaseAccess database, Object settings) {
         return new SimulatedLease(database, (LeaseSettings) settings);

@@ -17,7 +17,8 @@ public final class ActorDeployment implements Deployment {
     public ActorDeployment(Definition definition, Config overrides, World world) {
         this.definition = definition;
         configsByNode = world.nodes().stream()
-                .map(node -> new NodeConfigs(node, node.isService() ? ScenarioSettings.ofService() : overrides))
+                .map(node -> new NodeConfigs(node,
+                        node.isService() || node.isClient() ? ScenarioSettings.ofService() : overrides))
                 .toList();
     }
 

@@ -16,6 +16,7 @@ import dev.heddle.akka.cluster.SimulatedDurableStore;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.akka.service.DatabaseCalls;
+import dev.heddle.akka.service.ServerSettings;
 import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Reply;
@@ -110,7 +111,8 @@ final class NodeHost extends RemotingHost
             return null;
         }, ExecutionContext.fromExecutor(Runnable::run));
         router.connect(new ClientRefs(this, own.provider(), host::client));
-        if (own == systems.clustered() && new RemotingSettings(own.settings().config()).seedNodes().isEmpty()) {
+        if (own == systems.clustered() && new RemotingSettings(own.settings().config()).seedNodes().isEmpty()
+                && !ServerSettings.discoverByServer(own.settings().config())) {
             environment.discover(this);
         }
     }

@@ -13,7 +13,7 @@ import dev.heddle.system.service.ServiceCalls;
 
 /**
  * The methods that the advice on Akka Persistence and on leases calls. The methods that create a plugin or a lease
- * return null if the application's own must run: outside of a simulation, or on a database of the scenario.
+ * return null if the application's own must run: outside of a simulation, or if the scenario has its server.
  */
 public final class DatabaseAdvice {
     /** An {@link ActorHost} that gives its actors a simulated database. */
@@ -63,6 +63,10 @@ public final class DatabaseAdvice {
     }
 
     public static Object lease(Object settings) {
+        if (ActorHost.current() instanceof Host host && host.canRunPlugins()
+                && ServerSettings.nameServer(Plugins.settingsOfLease(settings))) {
+            return null;
+        }
         replaces("the lease");
         return ActorHost.current() instanceof Host host ? Plugins.createLease(host.database(), settings) : null;
     }
@@ -93,8 +97,9 @@ public final class DatabaseAdvice {
         String shared = plugin + ".use-shared-db";
         String pool = all.hasPath(shared) ? all.getString(shared) : "";
         String path = all.hasPath(factory) ? all.getString(factory) : pool.isEmpty() ? plugin : SHARED_POOLS + pool;
-        return all.hasPath(path) && all.getConfig(path).entrySet().stream().anyMatch(
-                setting -> setting.getValue().unwrapped() instanceof String value && namesDatabase(value));
+        return all.hasPath(path) && (ServerSettings.nameServer(all.getConfig(path))
+                || all.getConfig(path).entrySet().stream().anyMatch(
+                        setting -> setting.getValue().unwrapped() instanceof String value && namesDatabase(value)));
     }
 
     /** Returns true for the URL of the scenario's H2, and for a URL or driver of PostgreSQL if such a server runs. */

@@ -70,8 +70,6 @@ class PoolsUnderFaultsTest {
 
     static Scenario vertx() {
         return inserting(() -> {
-            // The resolver of Vert.x needs UDP.
-            System.setProperty("vertx.disableDnsResolver", "true");
             var pool = PgBuilder.pool().connectingTo(URL).using(Vertx.vertx()).build();
             return number -> pool.preparedQuery(INSERT).execute(Tuple.of(number)).toCompletionStage()
                     .toCompletableFuture().get(5, TimeUnit.SECONDS);

@@ -8,7 +8,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.invariants.linearizability.Answers.Meaning;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +115,8 @@ public final class Linearizability<S> implements Invariant {
 
     private final class HistoryMonitor implements EventMonitor {
         private final Map<String, Part<S>> parts = new HashMap<>();
-        private final List<Tracked> operations = new ArrayList<>();
+        private final Map<Integer, Tracked> operations = new HashMap<>();
+        private final BitSet calls = new BitSet();
         private int seen;
         private boolean gaveUp;
         private boolean judged;
@@ -133,7 +134,7 @@ public final class Linearizability<S> implements Invariant {
                 ClientEvent event = events.get(now);
                 if (event instanceof ClientEvent.Invoked) {
                     invoked(event, now);
-                } else {
+                } else if (hasMeaning((ClientEvent.Answered) event)) {
                     Tracked operation = operations.get(event.operation());
                     Verdict verdict = answered(operation, event.text(), now);
                     if (verdict == Verdict.NOT_LINEARIZABLE) {
@@ -145,15 +146,23 @@ public final class Linearizability<S> implements Invariant {
             return null;
         }
 
+        /** Returns false for the end of a session, and for a call that has failed, whose effect is unknown. */
+        private boolean hasMeaning(ClientEvent.Answered answer) {
+            return operations.containsKey(answer.operation()) && !(answer.error() && calls.get(answer.operation()));
+        }
+
         private void invoked(ClientEvent event, int now) {
-            if (event.operation() < operations.size()) {
+            if (event.begins(ClientEvent.Role.SESSION)) {
+                return;
+            } else if (operations.containsKey(event.operation())) {
                 again(operations.get(event.operation()), now);
                 return;
             }
+            calls.set(event.operation(), event.begins(ClientEvent.Role.CALL));
             Part<S> part = parts.computeIfAbsent(
                     model.spec().part(event.text()), name -> new Part<>(model, bound));
             Operation operation = Operation.pending(event.client(), event.text(), now);
-            operations.add(new Tracked(part, operation));
+            operations.put(event.operation(), new Tracked(part, operation));
             part.invoked(operation);
         }
 

@@ -42,7 +42,9 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
                             // .check(Property.answersEachCommand(Duration.ofMinutes(1)))
                             // .never("server-error", s -> s.answers(HttpAnswer.class).stream()
                             //         .anyMatch(answer -> answer.status() == 500))
-                            .tolerates(Fault.CRASH);
+                            // The last five hit its connections and lookups; remove those that it need not survive.
+                            .tolerates(Fault.CRASH,
+                                    Fault.HANG, Fault.HALF_OPEN, Fault.HTTP_ERROR, Fault.NEW_ADDRESS, Fault.DNS);
                 }
             }
             """;

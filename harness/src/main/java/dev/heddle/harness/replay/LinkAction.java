@@ -1,8 +1,7 @@
-package dev.heddle.harness.fault;
+package dev.heddle.harness.replay;
 
 import dev.heddle.harness.delivery.Network;
 import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
@@ -11,7 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 
 /** An action on the link from one node to another. */
-interface LinkAction extends ExternalAction {
+public interface LinkAction extends ExternalAction {
     String from();
 
     String to();

@@ -1,11 +1,10 @@
-package dev.heddle.harness.fault;
+package dev.heddle.harness.replay;
 
-import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.world.World;
 import java.util.List;
 
 /** An event that can end the schedule. It is always possible, needs no node and is not a fault. */
-interface LastEvent extends ExternalAction {
+public interface LastEvent extends ExternalAction {
     @Override
     default List<String> nodes() {
         return List.of();

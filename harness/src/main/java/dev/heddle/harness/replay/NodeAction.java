@@ -1,12 +1,11 @@
-package dev.heddle.harness.fault;
+package dev.heddle.harness.replay;
 
 import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.world.World;
 import java.util.List;
 
 /** An action on one node, which may be up or down. */
-interface NodeAction extends ExternalAction {
+public interface NodeAction extends ExternalAction {
     String node();
 
     /** Returns true if the action is possible now. */

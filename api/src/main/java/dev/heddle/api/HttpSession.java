@@ -1,0 +1,47 @@
+package dev.heddle.api;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The HTTP client of a {@link Session}. It keeps cookies, opens a connection for each request, and neither retries nor
+ * follows redirects. Properties see each request as a command such as {@code POST /orders {"item":7}}, and its
+ * {@link HttpAnswer}.
+ */
+public interface HttpSession {
+    /** Sets a header for all later requests, and returns this client. */
+    HttpSession header(String name, String value);
+
+    /** Sets the virtual time for which a connect or a read waits, and returns this client; 30 seconds by default. */
+    HttpSession timeout(Duration limit);
+
+    /**
+     * Sends a request, and waits for its response.
+     *
+     * @param path begins with a slash, and may have a query
+     * @param body a string, which is sent as it is; a map, a list or a record, which is sent as JSON; or null for none
+     * @throws IOException if the connection fails or times out
+     */
+    HttpAnswer send(String method, String path, @Nullable Object body) throws IOException;
+
+    default HttpAnswer get(String path) throws IOException {
+        return send("GET", path, null);
+    }
+
+    default HttpAnswer post(String path) throws IOException {
+        return send("POST", path, null);
+    }
+
+    default HttpAnswer post(String path, Object body) throws IOException {
+        return send("POST", path, body);
+    }
+
+    default HttpAnswer put(String path, Object body) throws IOException {
+        return send("PUT", path, body);
+    }
+
+    default HttpAnswer delete(String path) throws IOException {
+        return send("DELETE", path, null);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.heddle.api;
+
+import java.util.concurrent.Callable;
+
+/**
+ * One run of a {@linkplain Scenario#client client's code}. The schedule records its start and the seed of its draws.
+ * {@link #number} counts the sessions of the execution.
+ */
+public interface Session extends Draws {
+    /** The code of a client. It may block, and may use any library. */
+    @FunctionalInterface
+    interface Code {
+        void run(Session session) throws Exception;
+    }
+
+    /** One repetition of a loop. */
+    @FunctionalInterface
+    interface Step {
+        void run() throws Exception;
+    }
+
+    /** Returns a new HTTP client that sends each request to a random node of the application, as a load balancer. */
+    HttpSession http();
+
+    /**
+     * Returns a new HTTP client for one server. It accepts any certificate.
+     *
+     * @param url the scheme, the host and the port, such as {@code https://n1:8443}
+     * @throws IllegalArgumentException if the URL has another form
+     */
+    HttpSession http(String url);
+
+    /**
+     * Runs a call of any client library, and lets properties see it as a command with its answer. An exception is an
+     * error, whose effect is unknown. {@link HttpSession} does this by itself.
+     *
+     * @param request describes the call, such as {@code new Put("k", 7)}
+     * @return the result of the code
+     * @throws Exception the exception of the code
+     */
+    <T> T call(Object request, Callable<T> code) throws Exception;
+
+    /** Runs a step up to eight times. The minimizer removes the repetitions that a failure does not need. */
+    void repeat(Step step) throws Exception;
+}

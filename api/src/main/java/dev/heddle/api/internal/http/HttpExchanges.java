@@ -1,0 +1,102 @@
+package dev.heddle.api.internal.http;
+
+import dev.heddle.harness.delivery.Impairment;
+import dev.heddle.harness.delivery.Impairments.Hit;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.jvm.net.Connection;
+import dev.heddle.jvm.tls.TlsServerStream;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+
+/** The requests of one connection to an HTTP service, which are handled one after the other. */
+final class HttpExchanges {
+    private final HttpParser parser = new HttpParser(false);
+    private final Connection connection;
+    /** Null for a connection without TLS. */
+    private final TlsServerStream tls;
+    private final Function<HttpMessage, CompletionStage<HttpMessage>> handler;
+    private boolean busy;
+    private boolean reused;
+
+    /** @param context null for a connection without TLS */
+    HttpExchanges(Connection connection, SSLContext context,
+            Function<HttpMessage, CompletionStage<HttpMessage>> handler) {
+        this.connection = connection;
+        this.handler = handler;
+        tls = context == null ? null : new TlsServerStream(context, connection::writeAll);
+        connection.carryOut(impairment -> reused || impairment != Impairment.CLOSE_ON_REUSE);
+    }
+
+    void read() {
+        try {
+            parser.add(tls == null ? connection.takeBytes() : tls.decrypt(connection.takeBytes()));
+        } catch (SSLException e) {
+            StepNotes.note(Note.Kind.LOSS, () -> "rejects a TLS connection: " + e.getMessage());
+            connection.abort();
+            return;
+        }
+        HttpMessage request = busy ? null : parser.next();
+        if (request != null) {
+            handle(request, connection.takeImpairment());
+        } else if (!busy && (connection.hasInputEnded() || tls != null && tls.hasInputEnded())) {
+            connection.close();
+        }
+    }
+
+    /** @param hit null unless the request is impaired */
+    private void handle(HttpMessage request, Hit hit) {
+        Impairment impairment = hit == null ? null : hit.impairment();
+        if (impairment == Impairment.CLOSE_ON_REUSE) {
+            connection.close();
+            return;
+        } else if (tls != null) {
+            StepNotes.note(Note.Kind.EVENT,
+                    () -> "gets " + request.word(0) + " " + request.word(1) + " from " + connection.peerNode());
+        }
+        busy = true;
+        reused = true;
+        CompletionStage<HttpMessage> response = impairment == Impairment.ERROR_BEFORE
+                ? CompletableFuture.completedFuture(error(hit))
+                : handler.apply(request).thenApply(own -> impairment == Impairment.ERROR_AFTER ? error(hit) : own);
+        response.whenComplete((message, failure) -> {
+            busy = false;
+            if (failure == null) {
+                send(message, request, impairment == Impairment.CHUNK_RESPONSE);
+                read();
+            } else {
+                connection.abort();
+            }
+        });
+    }
+
+    /** Returns the response of a proxy in front of the service. */
+    private static HttpMessage error(Hit hit) {
+        return HttpMessage.of("HTTP/1.1 " + hit.amount() + " ", Map.of("Retry-After", "1"), "try again later");
+    }
+
+    private void send(HttpMessage response, HttpMessage request, boolean inChunks) {
+        List<byte[]> writes = request.word(0).equals("HEAD") ? List.of(response.head())
+                : inChunks && response.body().length > 0 && request.firstLine().endsWith("1.1") ? response.chunks()
+                        : List.of(response.bytes());
+        String status = "HTTP " + response.word(1);
+        try {
+            for (byte[] bytes : writes) {
+                connection.writeAll(tls == null ? bytes : tls.encrypt(bytes), tls == null ? null : status);
+            }
+        } catch (SSLException e) {
+            connection.abort();
+        }
+        if (tls != null) {
+            StepNotes.note(Note.Kind.EVENT, () -> "sends " + status + " to " + connection.peerNode());
+        }
+        if ("close".equalsIgnoreCase(request.headers().get("Connection")) || request.firstLine().endsWith("1.0")) {
+            connection.close();
+        }
+    }
+}

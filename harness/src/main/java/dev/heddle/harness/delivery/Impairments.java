@@ -1,0 +1,131 @@
+package dev.heddle.harness.delivery;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** The impairments that wait for their packets. Faults add them, and the simulated sockets carry them out. */
+public final class Impairments {
+    /** The simulated sockets, as faults see them. */
+    public interface Sockets {
+        /** Returns the open connections that an {@linkplain Impairment#isImmediate immediate} impairment can hit. */
+        List<? extends Flow> flows(Impairment impairment);
+
+        /** Delivers the bytes that impairments hold back. Connections that have fallen silent stay so. */
+        void stopFaults();
+    }
+
+    /** An open TCP connection. */
+    public interface Flow {
+        /** Returns the node that has opened the connection. */
+        Node client();
+
+        Node server();
+
+        void suffer(Impairment immediate);
+    }
+
+    /** An impairment with its number, whose {@linkplain Impairment#unit unit} it defines. */
+    public record Hit(Impairment impairment, long amount) {}
+
+    private record Link(Node from, Node to) {}
+
+    private static final class Waiting {
+        Hit hit;
+        Link link;
+        /** The number of the first packet on the link that can be hit. */
+        int firstPacket;
+        /** The end of the period of an impairment that lasts; it begins with the first hit. */
+        long untilNanos = Long.MAX_VALUE;
+    }
+
+    private final LongSupplier clock;
+    private final List<Waiting> waiting = new ArrayList<>();
+    private final Map<Link, Integer> arrivals = new HashMap<>();
+    private Sockets sockets;
+    private List<Impairment> onLoopback = List.of();
+
+    Impairments(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Connects the simulated sockets. A target without any has no packets. */
+    public void connect(Sockets simulated) {
+        sockets = simulated;
+    }
+
+    /** Sets the impairments within a node, for all executions. If there are any, bytes travel as packets there too. */
+    public void allowOnLoopback(List<Impairment> allowed) {
+        onLoopback = allowed;
+    }
+
+    public List<Impairment> onLoopback() {
+        return onLoopback;
+    }
+
+    /** Returns true if the bytes from one node to another travel as packets, and false if they arrive at once. */
+    public boolean reach(Node from, Node to) {
+        return from != null && to != null && (from != to || !onLoopback.isEmpty());
+    }
+
+    void clear() {
+        waiting.clear();
+        arrivals.clear();
+    }
+
+    void stopFaults() {
+        waiting.clear();
+        if (sockets != null) {
+            sockets.stopFaults();
+        }
+    }
+
+    /** See {@link Sockets#flows}. */
+    public List<? extends Flow> flows(Impairment impairment) {
+        return sockets == null ? List.of() : sockets.flows(impairment);
+    }
+
+    /** Returns the number of packets that have arrived from one node at another. */
+    public int arrivals(Node from, Node to) {
+        return arrivals.getOrDefault(new Link(from, to), 0);
+    }
+
+    /**
+     * Adds an impairment for the first suitable packet from one node to another.
+     *
+     * @param packet the place of the first packet that counts, where 1 is the next
+     */
+    public void add(Hit hit, Node from, Node to, int packet) {
+        Waiting added = new Waiting();
+        added.hit = hit;
+        added.link = new Link(from, to);
+        added.firstPacket = arrivals(from, to) + packet;
+        waiting.add(added);
+    }
+
+    /** Counts a packet that arrives now. Returns the impairment that hits it, or null. */
+    public Hit arriving(Packet packet) {
+        Link link = new Link(packet.source(), packet.destination());
+        int number = arrivals.merge(link, 1, Integer::sum);
+        waiting.removeIf(one -> one.untilNanos < clock.getAsLong());
+        for (Waiting one : waiting) {
+            if (one.link.equals(link) && one.firstPacket <= number && fits(one.hit, packet)) {
+                if (one.hit.impairment != Impairment.HANG) {
+                    waiting.remove(one);
+                } else if (one.untilNanos == Long.MAX_VALUE) {
+                    one.untilNanos = clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(one.hit.amount);
+                }
+                return one.hit;
+            }
+        }
+        return null;
+    }
+
+    private static boolean fits(Hit hit, Packet packet) {
+        return packet.isSubjectTo(hit.impairment)
+                && (hit.impairment.unit() != Impairment.Unit.BYTES || hit.amount < packet.length());
+    }
+}

@@ -1,0 +1,54 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.delivery.EnvironmentTimer;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.world.Port;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The arrivals in one direction of a connection that an impairment holds back, and those behind them. */
+final class DelayLine {
+    private record Held(long dueNanos, Runnable arrives) {}
+
+    private final Port port;
+    private final Node receiver;
+    private final Deque<Held> held = new ArrayDeque<>();
+    private Timer timer;
+
+    DelayLine(Port port, Node receiver) {
+        this.port = port;
+        this.receiver = receiver;
+    }
+
+    /** Lets something arrive after a delay, but not before those that were added earlier. */
+    void add(long delayNanos, Runnable arrives) {
+        held.add(new Held(port.nowNanos() + delayNanos, arrives));
+        // A crash of the receiver has removed the timer.
+        if (timer == null || !timer.armed()) {
+            release();
+        }
+    }
+
+    private void release() {
+        while (!held.isEmpty() && held.element().dueNanos <= port.nowNanos()) {
+            held.remove().arrives.run();
+        }
+        if (!held.isEmpty()) {
+            timer = new EnvironmentTimer(receiver, "tcp-bytes", held.element().dueNanos, this::release);
+            port.arm(timer);
+        }
+    }
+
+    /** Lets everything arrive in the receiver's next step. */
+    void hurry() {
+        if (timer != null && port.cancel(timer)) {
+            timer = new EnvironmentTimer(receiver, "tcp-bytes", port.nowNanos(), () -> {
+                while (!held.isEmpty()) {
+                    held.remove().arrives.run();
+                }
+            });
+            port.arm(timer);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.delivery.Node;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The names and addresses of one execution. A node begins at an address like {@code 10.0.0.1}, and the host of a
+ * service at one like {@code 10.1.0.1}. After its first move, a host is in {@code 10.101.0.0/16}, and so on.
+ */
+public final class Hosts {
+    /** The second byte of the first addresses of nodes and of services. */
+    private static final int NODES = 0;
+    private static final int SERVICES = 1;
+    private static final int MOVED = 100;
+
+    /** @param owner the node whose moves the host follows, or null */
+    private record Host(int network, int number, Node owner) {}
+
+    /** An address that a host has or had. */
+    private record Lease(Host host, int moves) {}
+
+    private final List<Node> nodes;
+    private final Map<String, Host> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<InetAddress, Lease> leases = new HashMap<>();
+
+    Hosts(List<Node> nodes) {
+        this.nodes = nodes;
+        reset();
+    }
+
+    void reset() {
+        names.clear();
+        leases.clear();
+        nodes.forEach(node -> address(node.name(), hostOf(node), 0));
+    }
+
+    private static Host hostOf(Node node) {
+        return new Host(NODES, node.index() + 1, node);
+    }
+
+    /** Returns the present address of a node. */
+    public InetAddress addressOf(Node node) {
+        return address(node.name(), hostOf(node), node.host().moves());
+    }
+
+    private InetAddress address(String name, Host host, int moves) {
+        byte[] bytes = moves == 0
+                ? new byte[] {10, (byte) host.network, (byte) (host.number >> 8), (byte) host.number}
+                : new byte[] {10, (byte) (MOVED + moves), (byte) (host.network << 7 | host.number >> 8),
+                    (byte) host.number};
+        try {
+            InetAddress address = InetAddress.getByAddress(name, bytes);
+            leases.put(address, new Lease(host, moves));
+            return address;
+        } catch (UnknownHostException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Gives a node another host name, unless the name is taken. */
+    public void name(Node node, String host) {
+        names.putIfAbsent(host, hostOf(node));
+    }
+
+    /** Returns the address of a service's host, and gives it one if it has none. The owner may be null. */
+    InetAddress ofService(String host, Node owner) {
+        if (resolve(host) == null) {
+            names.put(host, new Host(SERVICES, names.size() + 1, owner));
+        }
+        return resolve(host);
+    }
+
+    /** Returns the present address of a host name, or null if no node and no service has that name. */
+    public InetAddress resolve(String name) {
+        return resolve(name, Long.MAX_VALUE);
+    }
+
+    /** Returns the address that a host name had at a virtual time, or null. */
+    InetAddress resolve(String name, long nanos) {
+        Host host = nodes.stream().filter(node -> node.name().equalsIgnoreCase(name)).findFirst().map(Hosts::hostOf)
+                .orElse(names.get(name));
+        return host == null ? null : address(name, host, host.owner == null ? 0 : host.owner.host().movesAt(nanos));
+    }
+
+    /** Returns the first address of the host that has or had an address. Returns any other address unchanged. */
+    InetAddress home(InetAddress address) {
+        Lease lease = leases.get(address);
+        return lease == null || lease.moves == 0 ? address : address(null, lease.host, 0);
+    }
+
+    /** Returns the node whose own address this is or was. */
+    Optional<Node> nodeAt(InetAddress address) {
+        return Optional.ofNullable(leases.get(address)).map(Lease::host).filter(host -> host.network == NODES)
+                .map(Host::owner);
+    }
+
+    /** Returns true if a host has left an address. */
+    boolean isVacated(InetAddress address) {
+        Lease lease = leases.get(address);
+        return lease != null && lease.host.owner != null && lease.host.owner.host().moves() != lease.moves;
+    }
+
+    /** Returns true if an address belongs to a service, or to a node whose machine has power. */
+    public boolean isUp(InetAddress address) {
+        return leases.containsKey(address) && !isVacated(address)
+                && nodeAt(address).filter(Segment::isOff).isEmpty();
+    }
+}

@@ -1,0 +1,44 @@
+package dev.heddle.minimizer.pass;
+
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.minimizer.Candidate;
+import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Matching;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Moves a fault that waits for a call to the start of the last session. It then hits one of the session's first calls
+ * at any time, so that the steps and events which only made the times fit can be removed.
+ */
+final class EarlierFaults extends SweepPass {
+    EarlierFaults() {
+        super("earlier faults");
+    }
+
+    /** Returns the index of the last start of a session before an index, or -1. */
+    static int lastSession(List<Event> events, int before) {
+        int index = before - 1;
+        while (index >= 0 && !(At.plain(events.get(index)) instanceof Command command && command.startsSession())) {
+            index--;
+        }
+        return index;
+    }
+
+    @Override
+    List<Candidate> candidates(Execution current, int index) {
+        List<Event> events = current.events();
+        int session = lastSession(events, index);
+        if (session < 0 || events.get(session).atNanos() == events.get(index).atNanos()) {
+            return List.of();
+        }
+        return At.plain(events.get(index)).earlierForms().stream().map(earlier -> {
+            List<Event> changed = new ArrayList<>(events);
+            changed.remove(index);
+            changed.add(session + 1, new At(events.get(session).atNanos(), earlier));
+            return Candidate.of(current, changed, Matching.EQUAL);
+        }).toList();
+    }
+}

@@ -1,0 +1,13 @@
+package dev.heddle.system.client;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/** The application, as a load balancer in front of it sees it. */
+public interface EntryPoints {
+    /** Returns true while a process starts for the first time, and may still open its port. */
+    boolean areStarting();
+
+    /** Returns the unresolved addresses of the ports on which the application listens now. */
+    List<InetSocketAddress> open();
+}

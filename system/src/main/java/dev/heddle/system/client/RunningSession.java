@@ -1,0 +1,164 @@
+package dev.heddle.system.client;
+
+import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpSession;
+import dev.heddle.api.Session;
+import dev.heddle.api.internal.RandomDraws;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.schedule.SessionPlan;
+import dev.heddle.harness.schedule.StableText;
+import dev.heddle.jvm.SimulatedJvm;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+
+/** One session of a client. */
+final class RunningSession implements Session {
+    final Node machine;
+    private final Sessions all;
+    private final SessionPlan plan;
+    private final int number;
+    /** The generator of the running step, or of the code outside of steps. */
+    private Rng rng;
+    private long seed;
+    /** The number of loops that the same code has begun. */
+    private int loops;
+    private Reply last;
+
+    /** A call that may throw one kind of checked exception. */
+    interface Call<T, E extends Exception> {
+        T run() throws E;
+    }
+
+    RunningSession(Sessions all, SessionPlan plan, int number, Node machine) {
+        this.all = all;
+        this.plan = plan;
+        this.number = number;
+        this.machine = machine;
+        seed = plan.seed();
+        rng = new Rng(seed);
+    }
+
+    /** Returns the answer to the last call, or null if there was none. */
+    Reply last() {
+        return last;
+    }
+
+    @Override
+    public int between(int low, int high) {
+        int drawn = new RandomDraws(rng, number).between(low, high);
+        return plan.seed() == 0 ? low : drawn;
+    }
+
+    @Override
+    public boolean chance(double probability) {
+        return plan.seed() == 0 ? probability >= 1 : rng.chance(probability);
+    }
+
+    @Override
+    public int number() {
+        return number;
+    }
+
+    @Override
+    public void repeat(Step step) throws Exception {
+        Rng outer = rng;
+        long outerSeed = seed;
+        int outerLoops = ++loops;
+        try {
+            for (int repetition : plan.steps()) {
+                seed = Mix64.mix(Mix64.mix(outerSeed, outerLoops), repetition);
+                rng = new Rng(seed);
+                loops = 0;
+                step.run();
+            }
+        } finally {
+            rng = outer;
+            seed = outerSeed;
+            loops = outerLoops;
+        }
+    }
+
+    @Override
+    public HttpSession http() {
+        return new SessionHttpClient(this, this::anyNode);
+    }
+
+    private URI anyNode() throws ConnectException {
+        List<InetSocketAddress> open = all.application.open();
+        if (open.isEmpty()) {
+            throw new ConnectException("no node of the application listens on a port");
+        } else if (open.stream().map(InetSocketAddress::getHostString).distinct().count() < open.size()) {
+            throw HookError.wrong("the client " + machine, "names no server, and the application listens on "
+                    + open.stream().map(RunningSession::url).toList() + "; pass one of these to http(…)");
+        }
+        return url(open.get(between(0, open.size() - 1)));
+    }
+
+    private static URI url(InetSocketAddress address) {
+        return URI.create("http://" + address.getHostString() + ":" + address.getPort());
+    }
+
+    @Override
+    public HttpSession http(String url) {
+        if (!url.matches("https?://[\\w.-]+(:[0-9]{1,5})?/?")) {
+            throw HookError.wrong("the client " + machine, "has the URL '" + url + "'; write it like http://n1:8080");
+        }
+        return new SessionHttpClient(this, () -> URI.create(url));
+    }
+
+    @Override
+    public <T> T call(Object request, Callable<T> code) throws Exception {
+        return record(Objects.requireNonNull(request, "request"), null, code::call);
+    }
+
+    /**
+     * Runs a call, and adds it to the history that properties read.
+     *
+     * @param http the built-in client that makes the call, or null
+     */
+    <T, E extends Exception> T record(Object request, HttpSession http, Call<T, E> code) throws E {
+        String text = request instanceof String plain ? plain
+                : SimulatedJvm.withoutEffect(() -> StableText.of(ObjectText.exact(request)));
+        String name = machine.name() + "/session-" + number;
+        int operation = all.port.called(name, machine, text);
+        all.commands.calls().add(operation, text, request, http);
+        StepNotes.note(Note.Kind.EVENT, () -> "calls " + Excerpt.ofValue(text));
+        return run(code, result -> {
+            last = result;
+            all.port.returned(operation, name, machine, result);
+            StepNotes.note(Note.Kind.EVENT, () -> "gets " + Excerpt.ofValue(result.text()));
+        });
+    }
+
+    /** Runs the query of a read-back, which other properties do not see. */
+    void query(Callable<?> code) throws Exception {
+        run(code::call, result -> last = result);
+    }
+
+    private <T, E extends Exception> T run(Call<T, E> code, Consumer<Reply> ended) throws E {
+        try {
+            T result = code.run();
+            boolean error = result instanceof HttpAnswer http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
+            ended.accept(all.commands.reply(result == null ? "null" : result, error, null));
+            return result;
+        } catch (Exception e) {
+            String text = StableText.of(e.getClass().getSimpleName() + ": " + e.getMessage());
+            ended.accept(new Reply(text, e, true, false));
+            throw e;
+        }
+    }
+}

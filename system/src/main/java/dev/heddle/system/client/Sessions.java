@@ -1,0 +1,118 @@
+package dev.heddle.system.client;
+
+import dev.heddle.api.Session;
+import dev.heddle.api.internal.ClientCommands;
+import dev.heddle.api.internal.SessionCalls;
+import dev.heddle.api.internal.SessionEnd;
+import dev.heddle.harness.delivery.EnvironmentTimer;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.schedule.SessionPlan;
+import dev.heddle.harness.suite.TestFailure;
+import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.SimulatedThread;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The sessions of all clients in one execution. Each runs on a thread of its client's machine. */
+public final class Sessions {
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    final ClientCommands commands;
+    final EntryPoints application;
+    final Port port;
+    private int started;
+
+    public Sessions(ClientCommands commands, EntryPoints application, Port port) {
+        this.commands = commands;
+        this.application = application;
+        this.port = port;
+        commands.calls().clear();
+    }
+
+    /** Starts the session or the query that a command asks for, in the calling process, and answers at its end. */
+    public void start(Message command, Session.Code client) {
+        SimulatedProcess machine = SimulatedProcess.current();
+        if (application.areStarting()) {
+            port.arm(new EnvironmentTimer(machine.node(), "main", port.nowNanos() + POLL_NANOS,
+                    () -> machine.run(command.to(), () -> start(command, client))));
+            return;
+        }
+        SessionCalls.Query query =
+                commands.calls().get(command.text()) instanceof SessionCalls.Query known ? known : null;
+        SessionPlan plan = query != null ? new SessionPlan(0, List.of()) : SessionPlan.parse(command.text())
+                .orElseThrow(() -> HookError.wrong("the command " + command.text(), "is sent to the client "
+                        + command.to() + ", which takes only commands like session-seed 7 steps 1 2"));
+        RunningSession session = new RunningSession(this, plan, ++started, machine.node());
+        Session.Code code = query == null ? client : any -> readBack(query, session);
+        new Thread(() -> {
+            Throwable thrown = run(code, session);
+            SessionEnd end = new SessionEnd(session.last(), thrown,
+                    thrown == null || query != null ? null : judge(thrown, session));
+            String text = thrown != null ? describe(thrown).type() + ": " + describe(thrown).message()
+                    : session.last() == null ? "done" : session.last().text();
+            port.respond(new Response(SimulatedThread.currentOwner(), command.from(), command.operation(),
+                    end.reply(text)));
+        }, "session-" + session.number()).start();
+    }
+
+    private static void readBack(SessionCalls.Query query, RunningSession session) throws Exception {
+        if (query.query() instanceof Callable<?> code) {
+            session.query(code);
+        } else if (query.http() instanceof SessionHttpClient http && query.query() instanceof String request
+                && request.matches("(?s)[A-Z]+ /.*")) {
+            String[] parts = request.split(" ", 3);
+            session.query(() -> http.exchange(parts[0], parts[1], parts.length == 2 ? "" : parts[2]));
+        } else {
+            throw HookError.wrong("the ReadBack of a session's call", "has the query " + query.query()
+                    + "; use a Callable or, for the built-in HTTP client, a request like GET /orders/7");
+        }
+    }
+
+    /** Returns the exception that ends a session, or null. */
+    private static Throwable run(Session.Code code, Session session) {
+        try {
+            code.run(session);
+            return null;
+        } catch (ProcessEnded | HookError known) {
+            throw known;
+        } catch (Throwable thrown) {
+            if (UncontrolledBehavior.isRefusal(thrown)) {
+                throw new IllegalStateException(thrown);
+            }
+            return thrown;
+        }
+    }
+
+    /** Returns the violation that an exception stands for, or null if a fault can explain it. */
+    private Violation judge(Throwable thrown, RunningSession session) {
+        TestFailure failure = describe(thrown);
+        port.log().notes().addLazily(() -> new Note(Note.Kind.LOSS,
+                "ends with " + failure.type(), "", new Note.Site(failure.place(), "")));
+        if (!port.faultFree() && !CauseChain.anyMatch(thrown, Error.class::isInstance)) {
+            port.remark(new Remark(Remark.Topic.SOUGHT, "the rest of the sessions that threw after a fault"));
+            return null;
+        }
+        return new Violation(SessionEnd.INVARIANT, List.of(session.machine.name()),
+                failure.type() + "@" + failure.place(), "session " + session.number() + " threw " + failure.type()
+                        + ": " + failure.message() + (failure.place().isEmpty() ? "" : " at " + failure.place()));
+    }
+
+    private static TestFailure describe(Throwable thrown) {
+        return TestFailure.of(thrown, stack -> Stream.of(stack)
+                .filter(frame -> SimulatedProcess.current().isApplication(frame.getClassName())
+                        && ApplicationCode.contains(frame.getClassName()))
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).findFirst().orElse(""));
+    }
+}

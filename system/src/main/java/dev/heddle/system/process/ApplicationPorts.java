@@ -1,0 +1,32 @@
+package dev.heddle.system.process;
+
+import dev.heddle.system.client.EntryPoints;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The ports of the application's running processes.
+ *
+ * @param knownReady true if the scenario itself says when the application is ready
+ */
+record ApplicationPorts(Supplier<Stream<ProcessHost>> hosts, boolean knownReady) implements EntryPoints {
+    /** The time that a process gets to open the application's first port, and to open its own after that. */
+    private static final long FIRST_PORT_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long OWN_PORT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    @Override
+    public boolean areStarting() {
+        long patienceNanos = open().isEmpty() ? FIRST_PORT_NANOS : OWN_PORT_NANOS;
+        return !knownReady && hosts.get().anyMatch(host -> host.process().node().incarnation() == 1
+                && host.serverPorts().isEmpty() && host.process().uptimeNanos() < patienceNanos);
+    }
+
+    @Override
+    public List<InetSocketAddress> open() {
+        return hosts.get().flatMap(host -> host.serverPorts().stream()
+                .map(port -> InetSocketAddress.createUnresolved(host.process().node().name(), port))).toList();
+    }
+}
