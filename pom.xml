@@ -448,11 +448,12 @@
     <profile>
       <id>checks</id>
       <properties>
-        <test.tier>long</test.tier>
+        <test.tier>long &amp; !story</test.tier>
       </properties>
       <modules>
         <module>checks/libraries</module>
         <module>checks/databases</module>
+        <module>checks/network</module>
         <module>checks/containers</module>
         <module>checks/known-bugs</module>
         <module>checks/stories</module>

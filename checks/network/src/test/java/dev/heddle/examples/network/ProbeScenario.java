@@ -1,0 +1,30 @@
+package dev.heddle.examples.network;
+
+import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
+import dev.heddle.api.service.HttpCall;
+import dev.heddle.api.service.HttpService;
+import java.util.function.Function;
+
+/** One of the {@link Probes}, which begins at the second 2, and throws its observation. */
+final class ProbeScenario {
+    private static final class Server implements Function<HttpCall, HttpAnswer> {
+        private int effects;
+
+        @Override
+        public HttpAnswer apply(HttpCall call) {
+            effects += call.path().equals("/work") ? 1 : 0;
+            return new HttpAnswer(200, call.path().equals("/work") ? "done" : effects + " effects");
+        }
+    }
+
+    static Scenario scenario(Setup setup) {
+        String program = setup.option("program", "NAME", "a method of Probes", "fetch");
+        return Scenario.processes(Scenario.process("app", arguments -> {
+            Thread.sleep(2_000 - System.currentTimeMillis() % 60_000);
+            throw new AssertionError(Probes.run(program));
+        }), Scenario.process("echo", arguments -> Probes.echo(null)))
+                .uses(HttpService.stateful("http://svc:8080", Server::new));
+    }
+}

@@ -1,0 +1,157 @@
+package dev.heddle.examples.network;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.heddle.Heddle;
+import dev.heddle.api.Fault;
+import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpSession;
+import dev.heddle.api.Property;
+import dev.heddle.api.ReadBack;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.Session;
+import dev.heddle.api.service.HttpCall;
+import dev.heddle.api.service.HttpService;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Clients that are code. */
+class SessionsTest {
+    private static final Duration RECOVERY = Duration.ofMinutes(1);
+
+    static final class Payments implements Function<HttpCall, HttpAnswer> {
+        private final Set<String> keys = new HashSet<>();
+        private final List<String> charges = new ArrayList<>();
+
+        @Override
+        public HttpAnswer apply(HttpCall call) {
+            if (keys.add(call.headers().get("Idempotency-Key"))) {
+                charges.add(call.path());
+            }
+            return new HttpAnswer(200, "charged");
+        }
+    }
+
+    private static void shop(Session session) throws Exception {
+        HttpSession http = session.http("https://shop:8443");
+        http.post("/login", Map.of("user", "user" + session.number())).expect(200);
+        session.repeat(() -> {
+            Object id = http.post("/orders", Map.of("item", session.between(1, 9))).expect(201).json("id");
+            http.post("/orders/" + id + "/payment").expect(200);
+            assertEquals("paid", http.get("/orders/" + id).expect(200).json("state"));
+        });
+        http.post("/logout").expect(200);
+    }
+
+    static Scenario shop(String... bugs) {
+        var payments = HttpService.stateful("https://pay.example.com", Payments::new);
+        return Scenario.processes(Scenario.process("shop", Shop::main, bugs).keyStore("shop.p12", "secret")
+                .property("javax.net.ssl.keyStore", "shop.p12").property("javax.net.ssl.keyStorePassword", "secret"))
+                .uses(payments).client("shopper", SessionsTest::shop).maxCommands(3)
+                .always("charged-once", s -> Set.copyOf(s.of(payments).charges).size() == s.of(payments).charges.size())
+                .tolerates(Fault.SERVICE, Fault.HTTP_ERROR);
+    }
+
+    private static Scenario durableShop() {
+        return shop().check(Property.acknowledgedCommandsSurvive(RECOVERY, (request, answer, client) -> {
+            HttpAnswer response = (HttpAnswer) answer;
+            return response.status() != 201 ? null
+                    : new ReadBack("GET /orders/" + response.json("id"), read -> ((HttpAnswer) read).status() == 200);
+        }));
+    }
+
+    /** Counts the requests to each node, and answers with that count. */
+    private static void count(int capacity) throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
+        AtomicInteger count = new AtomicInteger();
+        server.createContext("/", exchange -> {
+            byte[] body = Integer.toString(count.incrementAndGet()).getBytes();
+            exchange.sendResponseHeaders(count.get() > capacity ? 503 : 200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+    }
+
+    private static Scenario counter(int nodes) {
+        return Scenario.processes(nodes, () -> count(Integer.MAX_VALUE))
+                .client("user", session -> session.repeat(() -> session.call("increment", () -> {
+                    return Integer.valueOf(session.http().post("/").body());
+                })))
+                .check(Property.linearizable(0, (count, request, answer) -> !request.equals("increment") ? count
+                        : answer == null || answer.equals("" + (count + 1)) ? Integer.valueOf(count + 1) : null));
+    }
+
+    private static void passes(ScenarioSupplier scenario) {
+        Heddle.settings().executions(10).check(scenario);
+    }
+
+    private static String finds(String violation, ScenarioSupplier scenario) {
+        String message =
+                assertThrows(AssertionError.class, () -> Heddle.settings().executions(60).check(scenario)).getMessage();
+        assertTrue(message.contains(violation), message);
+        return message;
+    }
+
+    @Test
+    void aCorrectShopIsAvailableAndDurable() {
+        passes(() -> durableShop().check(Property.staysAvailable(RECOVERY)));
+    }
+
+    @Test
+    void aDoubleChargeIsMinimizedToOneSessionWithOneStepAndOneFault() throws IOException {
+        String story = finds("charged-once violated", () -> shop("fresh-key"));
+
+        List<String> events = Files.readAllLines(Path.of(story.replaceFirst("(?s).*heddle.schedule=(\\S+).*", "$1")))
+                .stream().filter(line -> line.startsWith("at ") && !line.endsWith(" end")).toList();
+        assertEquals(2, events.size(), events::toString);
+        assertTrue(events.get(0).matches(".* session-seed \\d+ steps \\d"), events::toString);
+    }
+
+    @Test
+    @Tag("story")
+    void aReadBackFindsALostOrder() {
+        finds("but in the end GET /orders/o1",
+                () -> durableShop().skipInvariants("client-assertions", "charged-once").tolerates(Fault.CRASH));
+    }
+
+    @Test
+    void aFailedAssertionNamesItsLine() {
+        finds("expected: <1> but was: <2> at SessionsTest.java:", () -> Scenario.processes(1, () -> count(9))
+                .client("user", session -> assertEquals("1", session.http().get("/").body())));
+    }
+
+    @Test
+    void aModelSeesTheCallsOfAnyLibrary() {
+        passes(() -> counter(1).tolerates(Fault.RESET));
+        finds("linearizability violated", () -> counter(2));
+    }
+
+    @Test
+    void sessionsMustSucceedInTheEnd() {
+        finds("a session of user does not succeed in the end", () -> Scenario.processes(1, () -> count(1))
+                .client("user", session -> session.http().get("/")).check(Property.staysAvailable(RECOVERY)));
+    }
+
+    @Test
+    void anExceptionWithoutAFaultIsAViolation() {
+        finds("client-assertions violated by user: session 1 threw ConnectException", () -> Scenario
+                .processes(1, () -> count(1)).client("user", session -> session.http("http://n1:9090").get("/")));
+    }
+}
