@@ -9,6 +9,7 @@ import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionRecord;
@@ -227,6 +228,9 @@ final class TestExecutor implements AutoCloseable {
     private void abandon(Opened own, Consumer<TestProgress> end) {
         end.accept(own.program.progress());
         own.coordinator.world().threads().abort();
+        // The verdict must know that the plain runtime lacks these servers.
+        own.coordinator.world().port().takeRemarks().stream().filter(remark -> remark.topic() == Remark.Topic.CONTAINER)
+                .forEach(remark -> own.program.progress().remark(Set.of(remark)));
         reload();
     }
 
