@@ -4,12 +4,15 @@ import dev.heddle.jvm.FutureCalls;
 import dev.heddle.libraries.GlobalContext;
 import dev.heddle.libraries.ScalaFutures;
 import dev.heddle.loading.Advises;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Advice that gives each process its own global execution context, and notices the exceptions that futures lose. */
 public aspect ScalaCalls {
     private static final String PROMISE = "scala.concurrent.impl.Promise$DefaultPromise";
     /** A future that a callback completes. Scala 2.12 has no such class. */
     private static final String TRANSFORMATION = "scala.concurrent.impl.Promise$Transformation";
+    /** A callback in Scala 2.12. Later versions have no such class. */
+    private static final String CALLBACK = "scala.concurrent.impl.CallbackRunnable";
 
     @Advises(value = "scala.concurrent.ExecutionContext$", method = "global")
     Object around() : execution(* scala.concurrent.ExecutionContext*.global()) {
@@ -33,8 +36,19 @@ public aspect ScalaCalls {
         ScalaFutures.beforeCallback(callback, result);
     }
 
-    @Advises(value = PROMISE, method = {"result", "value"}, ifPresent = TRANSFORMATION, optional = true)
-    before(Object promise) : (execution(* scala.concurrent.impl..*.result(..))
+    @Advises(value = PROMISE, method = "tryComplete", ifPresent = CALLBACK, optional = true)
+    before(Object result) : execution(* scala.concurrent.impl..*.tryComplete(*)) && args(result) {
+        ScalaFutures.beforeOldPromiseCompletes(result);
+    }
+
+    @Advises(value = CALLBACK, method = "executeWithValue", ifPresent = CALLBACK, optional = true)
+    before(Object callback, Object result) : execution(* scala.concurrent.impl..*.executeWithValue(*))
+            && this(callback) && args(result) {
+        ScalaFutures.beforeOldCallback(callback, result);
+    }
+
+    @Advises(value = PROMISE, method = {"result", "value"}, optional = true)
+    before(AtomicReference promise) : (execution(* scala.concurrent.impl..*.result(..))
             || execution(* scala.concurrent.impl..*.value())) && this(promise) {
         ScalaFutures.beforeRead(promise);
     }

@@ -4,6 +4,11 @@ import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.jvm.FutureCalls;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import scala.Function1;
+import scala.PartialFunction;
+import scala.util.Failure;
+import scala.util.Success;
 
 /** The ways in which an application reads the exception of a Scala future; see {@link FutureCalls}. */
 public final class ScalaFutures {
@@ -14,19 +19,43 @@ public final class ScalaFutures {
 
     /** Records a read if a callback gets a failure. Others, such as {@code map}, only pass it on. */
     public static void beforeCallback(Object callback, Object result) {
-        if (isFailure(result) && HANDLERS.contains((Integer) Internals.read(callback, "_xform"))) {
+        if (result instanceof Failure && HANDLERS.contains((Integer) Internals.read(callback, "_xform"))) {
             FutureCalls.beforeFailureIsRead();
         }
     }
 
     /** Records a read unless the future has succeeded. */
-    public static void beforeRead(Object promise) {
-        if (!((AtomicReference<?>) promise).getPlain().getClass().getName().equals("scala.util.Success")) {
+    public static void beforeRead(AtomicReference<?> promise) {
+        if (!(promise.getPlain() instanceof Success)) {
             FutureCalls.beforeFailureIsRead();
         }
     }
 
-    private static boolean isFailure(Object result) {
-        return result.getClass().getName().equals("scala.util.Failure");
+    /** Records an exception that was thrown within a future of Scala 2.12. */
+    public static void beforeOldPromiseCompletes(Object result) {
+        if (result instanceof Failure<?> failure && Stream.of(failure.exception().getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals("scala.concurrent.impl.CallbackRunnable"))) {
+            FutureCalls.beforeFutureFails(failure.exception());
+        }
+    }
+
+    /** Like {@link #beforeCallback}, for Scala 2.12. */
+    public static void beforeOldCallback(Object callback, Object result) {
+        if (result instanceof Failure && handlesFailures(Internals.read(callback, "onComplete"))) {
+            FutureCalls.beforeFailureIsRead();
+        }
+    }
+
+    /**
+     * Tells the callbacks of Scala 2.12 apart by the function that they capture. The package {@code impl} only wraps
+     * another callback; {@code recover} captures a partial function, and {@code map} a total one.
+     */
+    private static boolean handlesFailures(Object callback) {
+        String name = callback.getClass().getName();
+        return !name.startsWith("scala.concurrent.") || Stream.of(callback.getClass().getDeclaredFields())
+                .filter(field -> Function1.class.isAssignableFrom(field.getType()))
+                .map(field -> Internals.read(callback, field)).findFirst()
+                .map(inner -> name.contains(".impl.") ? handlesFailures(inner) : inner instanceof PartialFunction)
+                .orElse(true);
     }
 }

@@ -89,8 +89,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> onlyErrors() {
         return when(tally.answers() > 0 && extent().texts(Topic.SERVED).isEmpty(),
-                "the application served no client: all of " + Quantity.of(tally.answers(), "answer") + " were errors,"
-                        + " such as an HTTP status 404 or 500; send a request that succeeds, or add"
+                "the application served no client: all of " + Quantity.of(tally.answers(), "answer") + " were errors or"
+                        + " redirects, such as an HTTP status 404 or 302; send a request that succeeds, or add"
                         + " Property.staysAvailable for an explanation");
     }
 

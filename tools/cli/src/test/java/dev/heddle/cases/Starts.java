@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import akka.actor.AbstractActor;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
+import akka.japi.pf.PFBuilder;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.Fault;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 import scala.concurrent.Await;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
+import scala.concurrent.Future$;
 
 /** Applications that fail to start in the usual ways, and others that only look like them. */
 final class Starts {
@@ -143,7 +145,7 @@ final class Starts {
     }
 
     private static Future<Object> failingScalaFuture() {
-        return Future.apply(() -> {
+        return Future$.MODULE$.apply(() -> {
             fail();
             return null;
         }, ExecutionContext.global()).map(value -> value, ExecutionContext.global());
@@ -159,6 +161,14 @@ final class Starts {
     Scenario handlesAFailedScalaFuture() {
         return of(() -> {
             failingScalaFuture().onComplete(result -> null, ExecutionContext.global());
+            Thread.sleep(1_000);
+        });
+    }
+
+    Scenario recoversAFailedScalaFuture() {
+        return of(() -> {
+            failingScalaFuture().recover(new PFBuilder<Throwable, Object>().matchAny(thrown -> "").build(),
+                    ExecutionContext.global());
             Thread.sleep(1_000);
         });
     }
@@ -236,6 +246,10 @@ final class Starts {
 
     Scenario findsNoPage() {
         return of(() -> serve("404 Not Found")).clientsSend(rng -> "GET /");
+    }
+
+    Scenario onlyRedirects() {
+        return of(() -> serve("302 Found")).clientsSend(rng -> "GET /");
     }
 
     Scenario findsSomePages() {

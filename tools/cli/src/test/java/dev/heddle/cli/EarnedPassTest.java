@@ -38,16 +38,14 @@ class EarnedPassTest {
             failsInAFuture            | 2 | no key in a future that nobody read
             failsInAnExecutor         | 2 | no key in a future that nobody read
             failsInAForkJoinTask      | 2 | no key in a future that nobody read
-            failsInAScalaFuture       | 2 | no key in a future that nobody read
             waitsForEver              | 2 | its main method waits for ever
             joinsAFailedForkJoinTask  | 0 | no violation
-            handlesAFailedScalaFuture | 0 | no violation
-            awaitsAFailedScalaFuture  | 0 | no violation
             handlesAFailedFuture      | 0 | no violation
             handlesAFailedTask        | 0 | no violation
             oneOfTwoFails             | 2 | worker did not come up
             servesOnlyErrors          | 2 | the application served no client
             findsNoPage               | 2 | the application served no client
+            onlyRedirects             | 2 | the application served no client
             findsSomePages            | 0 | no violation
             acceptsButNeverAnswers    | 2 | the application handled none of
             exitsAfterItsWork         | 0 | no violation
@@ -62,6 +60,18 @@ class EarnedPassTest {
             """)
     void theApplicationMustComeUp(String scenario, int exit, String words) {
         expect("Starts#" + scenario, "--executions 5", exit, words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            failsInAScalaFuture        | 2 | no key in a future that nobody read
+            handlesAFailedScalaFuture  | 0 | no violation
+            recoversAFailedScalaFuture | 0 | no violation
+            awaitsAFailedScalaFuture   | 0 | no violation
+            """)
+    void aLostExceptionIsNoticedWithScala213And212(String scenario, int exit, String words) {
+        expect("Starts#" + scenario, "--executions 5", exit, words);
+        expect("Starts#" + scenario, "--executions 5 --classpath ../../aspects/akka/target/oldest/*", exit, words);
     }
 
     @Test
