@@ -7,15 +7,17 @@ import java.util.List;
 public final class NetworkHost {
     /** The ways in which a name server fails. */
     public enum DnsFailure {
-        FAILS, SLOW, STALE
+        FAILS, SLOW, STALE, TIMEOUT
     }
 
     /** The times at which the host got a new address. */
     private final List<Long> moveNanos = new ArrayList<>();
     private boolean willMove;
     private DnsFailure dnsFailure;
-    private long dnsUntilNanos;
-    private boolean hasSockets;
+    private long dnsNanos;
+    /** The virtual time of the first lookup that has met the failure, or -1. */
+    private long dnsSinceNanos;
+    private boolean process;
     private boolean lookedUp;
     private boolean lostContact;
     private boolean madeContact;
@@ -41,11 +43,11 @@ public final class NetworkHost {
 
     /** Records that the node runs a process, in all executions. Actors of a shared system have no address. */
     public void markAsProcess() {
-        hasSockets = true;
+        process = true;
     }
 
     public boolean isProcess() {
-        return hasSockets;
+        return process;
     }
 
     /** Gives the host a new address at its next start. */
@@ -67,17 +69,26 @@ public final class NetworkHost {
         return (int) moveNanos.stream().filter(moved -> moved <= nanos).count();
     }
 
-    /** @param failure null to repair the name server */
-    public void breakDns(DnsFailure failure, long untilNanos) {
+    /**
+     * Breaks the name server for some time. That time begins with the host's next lookup, because lookups are so rare
+     * that a failure at an independent time would seldom meet one.
+     */
+    public void breakDns(DnsFailure failure, long nanos) {
         dnsFailure = failure;
-        dnsUntilNanos = untilNanos;
+        dnsNanos = nanos;
+        dnsSinceNanos = -1;
+    }
+
+    public void repairDns() {
+        dnsFailure = null;
     }
 
     /** Records that the host asks its name server. Returns the failure of that lookup, or null. */
     public DnsFailure looksUp(long nowNanos) {
         lookedUp = true;
         madeContact = true;
-        DnsFailure failure = nowNanos < dnsUntilNanos ? dnsFailure : null;
+        dnsSinceNanos = dnsSinceNanos < 0 ? nowNanos : dnsSinceNanos;
+        DnsFailure failure = nowNanos - dnsSinceNanos < dnsNanos ? dnsFailure : null;
         lostContact |= failure != null;
         return failure;
     }

@@ -165,7 +165,7 @@ public final class SimulatedTime extends TimeModel {
             node.slowCallNanos = 0;
             node.failingCall(0);
             node.fullUntilNanos(0);
-            node.host().breakDns(null, 0);
+            node.host().repairDns();
         }
         network.impairments().stopFaults();
         network.dueBy(context.nowNanos() + latencies.longestNanos());

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * A failure of the name server that one node asks. Names in the JDK's cache still resolve.
  *
- * @param millis the length of the failure, in milliseconds
+ * @param millis the length of the failure in milliseconds, counted from the next lookup
  */
 record DnsFault(DnsFailure failure, String node, long millis) implements TimedNodeFault {
     private static final long SHORTEST_MILLIS = 1_000;
@@ -51,9 +51,10 @@ record DnsFault(DnsFailure failure, String node, long millis) implements TimedNo
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return "for " + duration() + ", the DNS lookups of " + node + switch (failure) {
+        return "for " + duration() + " from the next DNS lookup of " + node + ", its lookups" + switch (failure) {
             case FAILS -> " fail";
             case SLOW -> " take 5s";
+            case TIMEOUT -> " fail after 10s";
             case STALE -> " return the addresses of a minute ago";
         };
     }
@@ -65,6 +66,6 @@ record DnsFault(DnsFailure failure, String node, long millis) implements TimedNo
 
     @Override
     public void applyTo(World world, Node own) {
-        own.host().breakDns(failure, world.nowNanos() + millis * NANOS);
+        own.host().breakDns(failure, millis * NANOS);
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * One end of a TCP connection. Bytes arrive in order, or the connection is reset, or its {@link Path} falls silent.
+ * One end of a TCP connection. Bytes arrive in order, or the connection is reset, or its {@link NetworkPath} falls silent.
  *
  * <p>Between two nodes, each write is a message of the engine. Within a node, bytes arrive at once, as on a loopback
  * interface. They also arrive at once if one end is {@linkplain #isExternal external}, because the scenario's
@@ -38,7 +38,7 @@ public final class Connection implements Impairments.Flow {
     final Node peerNode;
 
     final Retransmission retransmission;
-    final Path path;
+    final NetworkPath path;
     final DelayLine outgoing;
 
     /** Accepts the impairments that the server at this end carries out itself. */
@@ -78,13 +78,13 @@ public final class Connection implements Impairments.Flow {
 
     /** @param node null for an external end */
     Connection(Port port, Node node, Node peerNode, Addresses addresses) {
-        this(port, node, peerNode, addresses, new Path(node, peerNode));
+        this(port, node, peerNode, addresses, new NetworkPath(node, peerNode));
         if (node != null) {
             node.host().makeContact();
         }
     }
 
-    private Connection(Port port, Node node, Node peerNode, Addresses addresses, Path path) {
+    private Connection(Port port, Node node, Node peerNode, Addresses addresses, NetworkPath path) {
         this.port = port;
         this.path = path;
         outgoing = new DelayLine(port, peerNode);
@@ -221,12 +221,12 @@ public final class Connection implements Impairments.Flow {
 
     /** Returns true if the path lets a segment of this end through. Otherwise, begins to repeat a dropped segment. */
     boolean passes(Segment.Kind kind) {
-        Path.State state = path.towards(peerNode);
-        if (state == Path.State.DARK) {
+        NetworkPath.State state = path.towards(peerNode);
+        if (state == NetworkPath.State.DARK) {
             node.host().loseContact();
             retransmit(kind);
         }
-        return state == Path.State.CLEAR || state == Path.State.HUNG && isClient() && isOver()
+        return state == NetworkPath.State.CLEAR || state == NetworkPath.State.HUNG && isClient() && isOver()
                 && (kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET);
     }
 
@@ -239,15 +239,15 @@ public final class Connection implements Impairments.Flow {
 
     /** Returns true if the other machine would acknowledge a segment. */
     boolean reachesPeer() {
-        return !Segment.isOff(peerNode) && path.towards(peerNode) != Path.State.DARK;
+        return !Segment.isOff(peerNode) && path.towards(peerNode) != NetworkPath.State.DARK;
     }
 
     /** Lets nothing pass any more, without telling either end. Keep-alive probes notice only a dark path. */
-    void fallSilent(Path.State state) {
+    void fallSilent(NetworkPath.State state) {
         path.set(state);
         Stream.of(this, peer).filter(end -> end != null && !end.isOver()).forEach(end -> {
             end.node.host().loseContact();
-            if (state == Path.State.DARK && end.established) {
+            if (state == NetworkPath.State.DARK && end.established) {
                 end.retransmission.begin(end.keepAlive.get());
             }
         });
@@ -263,7 +263,7 @@ public final class Connection implements Impairments.Flow {
     @Override
     public void suffer(Impairment immediate) {
         if (immediate == Impairment.FORGET_IDLE) {
-            fallSilent(Path.State.DARK);
+            fallSilent(NetworkPath.State.DARK);
         } else {
             abort();
         }

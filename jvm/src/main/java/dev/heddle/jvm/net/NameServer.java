@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 public record NameServer(Port port, Hosts hosts, Node client) {
     static final int PORT = 53;
 
-    /** The time after which the resolver of glibc repeats a query. */
+    /** The time after which the resolver of glibc repeats a query. It gives up after two attempts. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int TTL_SECONDS = 30;
@@ -43,14 +43,16 @@ public record NameServer(Port port, Hosts hosts, Node client) {
 
     public Lookup lookUp(String name) {
         DnsFailure failure = client.host().looksUp(port.nowNanos());
-        InetAddress address = failure == DnsFailure.FAILS ? null
+        boolean failed = failure == DnsFailure.FAILS || failure == DnsFailure.TIMEOUT;
+        InetAddress address = failed ? null
                 : hosts.resolve(name, failure == DnsFailure.STALE ? port.nowNanos() - STALE_NANOS : Long.MAX_VALUE);
-        if (failure == DnsFailure.FAILS) {
+        if (failed) {
             port.log().notes().add(Note.Kind.LOSS, "cannot look up " + name, "");
         } else if (address != null) {
             port.remark(Protocol.DNS.remark());
         }
-        return new Lookup(address, failure == DnsFailure.FAILS, failure == DnsFailure.SLOW ? SLOW_NANOS : 0);
+        int lostQueries = failure == DnsFailure.TIMEOUT ? 2 : failure == DnsFailure.SLOW ? 1 : 0;
+        return new Lookup(address, failed, lostQueries * SLOW_NANOS);
     }
 
     /** Answers a query in a later step. Ignores other bytes. */

@@ -138,10 +138,10 @@ final class Segment extends Packet {
             }
             case HANG, STALL_REPLY -> {
                 arrivesUpTo(hit.impairment() == Impairment.HANG ? 0 : cut);
-                sender.fallSilent(Path.State.HUNG);
+                sender.fallSilent(NetworkPath.State.HUNG);
             }
             case LOSE_CONNECT, LOSE_CLOSE, BLACK_HOLE -> {
-                sender.fallSilent(Path.State.DARK);
+                sender.fallSilent(NetworkPath.State.DARK);
                 sender.passes(kind);
                 noteLoss();
             }

@@ -163,8 +163,9 @@ final class Probes {
         try {
             first = InetAddress.getByName("svc");
         } catch (UnknownHostException e) {
+            String failure = e.getMessage().replace("svc: ", "") + lateness(startNanos);
             Thread.sleep(3_000);
-            return e.getMessage().replace("svc: ", "") + (isKnown() ? "; found" : "; still failing");
+            return failure + (isKnown() ? "; found" : "; still failing");
         }
         String seen = "found" + lateness(startNanos);
         Thread.sleep(3_000);

@@ -108,7 +108,7 @@ public final class RealNetwork {
                             .putInt(0x7F000000 + serverAddress);
                 }
                 packet.setLength(reply.position());
-                if (queries > 0 || !fault.equals("dnsSlow")) {
+                if (!fault.equals("dnsSilent") && (queries > 0 || !fault.equals("dnsSlow"))) {
                     socket.send(packet);
                 }
             }

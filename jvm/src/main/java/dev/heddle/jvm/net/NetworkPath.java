@@ -3,7 +3,7 @@ package dev.heddle.jvm.net;
 import dev.heddle.harness.delivery.Node;
 
 /** The way between the two ends of a connection. A path that has fallen silent stays so. */
-final class Path {
+final class NetworkPath {
     /** The things that a path does with segments. */
     enum State {
         CLEAR,
@@ -20,7 +20,7 @@ final class Path {
     private State state = State.CLEAR;
 
     /** Creates a path between the present addresses of two nodes, each of which may be null. */
-    Path(Node client, Node server) {
+    NetworkPath(Node client, Node server) {
         this.client = client;
         this.server = server;
         clientMoves = moves(client);
