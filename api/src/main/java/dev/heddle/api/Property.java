@@ -138,10 +138,7 @@ public interface Property {
         return DefinedProperty.of(GeneralInvariants.stateSurvivesRestart());
     }
 
-    /**
-     * The property {@code linearizability}. Its methods return changed copies. Their predicates get commands and
-     * answers as the texts that schedules show.
-     */
+    /** The property {@code linearizability}. Its methods return changed copies. */
     interface Linearizable extends Property {
         /**
          * Declares the answers that are not the result of their command. The model does not get them.
@@ -149,10 +146,10 @@ public interface Property {
          * @param refusal accepts the answers which say that the command had no effect
          * @param unknown accepts the answers which leave its effect open, such as a timeout
          */
-        Linearizable withAnswers(Predicate<String> refusal, Predicate<String> unknown);
+        Linearizable withAnswers(Predicate<Object> refusal, Predicate<Object> unknown);
 
         /** Declares the commands that change nothing, which makes the check faster. */
-        Linearizable withReads(Predicate<String> reads);
+        Linearizable withReads(Predicate<Object> reads);
 
         /** Allows the system to carry out a repeated command twice. */
         Linearizable withRepetitions();

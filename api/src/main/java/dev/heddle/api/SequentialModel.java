@@ -13,9 +13,9 @@ public interface SequentialModel<S> {
      * Performs a command.
      *
      * @param command the message that the client sent
-     * @param answer the text of the answer as schedules show it, or null if it is unknown and any answer is right
+     * @param answer the object that the client got, or null if it is unknown and any answer is right
      * @return the state afterwards, or null if the answer is wrong in this state
      */
     @Nullable
-    S step(S state, Object command, @Nullable String answer);
+    S step(S state, Object command, @Nullable Object answer);
 }

@@ -5,10 +5,16 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** The invariant that no session of a client fails an assertion, or throws without a fault. */
+/**
+ * The invariant that no session of a client fails an assertion, or throws without a fault. It is undecided if most
+ * sessions of some client do not end.
+ */
 record ClientAssertions() implements Invariant {
     @Override
     public String id() {
@@ -22,28 +28,50 @@ record ClientAssertions() implements Invariant {
 
     @Override
     public Monitor newMonitor() {
-        return new EventMonitor() {
-            private int seen;
-            private boolean completed;
+        return new SessionMonitor();
+    }
 
-            @Override
-            public Violation afterStep(Cluster cluster, int acted) {
-                for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
-                    if (events.get(seen) instanceof ClientEvent.Answered answer
-                            && answer.reply().value() instanceof SessionEnd end) {
-                        completed |= end.thrown() == null;
-                        if (end.violation() != null) {
-                            return end.violation();
-                        }
+    private static final class SessionMonitor implements EventMonitor {
+        /** For each client, the number of its open sessions minus the number of those that have ended. */
+        private final Map<String, Integer> excess = new TreeMap<>();
+        private int seen;
+        private boolean completed;
+
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
+            for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
+                ClientEvent event = events.get(seen);
+                if (event.begins(ClientEvent.Role.SESSION)) {
+                    excess.merge(cluster.name(event.node()), 1, Integer::sum);
+                } else if (event instanceof ClientEvent.Answered answer
+                        && answer.reply().value() instanceof SessionEnd end) {
+                    excess.merge(cluster.name(event.node()), -2, Integer::sum);
+                    completed |= end.thrown() == null;
+                    if (end.violation() != null) {
+                        return end.violation();
                     }
                 }
-                return null;
             }
+            return null;
+        }
 
-            @Override
-            public boolean judged() {
-                return completed;
-            }
-        };
+        @Override
+        public Violation atEnd(Cluster cluster, boolean fair) {
+            excess.keySet().stream().filter(client -> excess.get(client) > 0)
+                    .forEach(client -> cluster.remark(new Remark(Remark.Topic.UNREAD, SessionEnd.INVARIANT,
+                            "most sessions of " + client + " did not end; add Property.answersEachCommand for an"
+                                    + " explanation, or make executions longer")));
+            return null;
+        }
+
+        @Override
+        public boolean judged() {
+            return completed;
+        }
+
+        @Override
+        public boolean gaveUp() {
+            return excess.values().stream().anyMatch(open -> open > 0);
+        }
     }
 }

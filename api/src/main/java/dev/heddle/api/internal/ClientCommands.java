@@ -145,7 +145,7 @@ public final class ClientCommands {
      */
     public Reply reply(Object answer, boolean error, Translation translation) {
         if (translation == null) {
-            boolean rejection = answer instanceof HttpAnswer http && http.status() >= 300 && http.status() < 500;
+            boolean rejection = answer instanceof HttpAnswer http && HttpStatus.isRejection(http.status());
             return new Reply(text(answer), KeptAnswer.of(answer, copies), error, rejection);
         }
         Object copy;
@@ -178,16 +178,6 @@ public final class ClientCommands {
         return commands == null
                 ? String.valueOf(answer)
                 : Hooks.call("Commands.response", () -> commands.response(answer));
-    }
-
-    /**
-     * Ends the search if an answer belongs to another version of its class, because a model would misread its text.
-     * Accepts null.
-     */
-    static void requireFit(String answer) {
-        if (answer != null && answer.endsWith(MISFIT)) {
-            throw misfit(answer);
-        }
     }
 
     private static HookError misfit(String answer) {

@@ -6,6 +6,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.jvm.SimulatedJvm;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -85,6 +86,18 @@ public abstract sealed class KeptAnswer {
                     throw new IllegalArgumentException(e);
                 };
             }
+        }
+
+        /** Returns true for equal immutable answers, so that the check of linearizability can share its work. */
+        @Override
+        public boolean equals(Object other) {
+            return other == this || other instanceof Own own && copier == null && own.copier == null
+                    && Objects.equals(original, own.original);
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
         }
 
         @Override

@@ -18,14 +18,15 @@ public record ModelProperty(Function<Definition, Linearizability<?>> invariant)
     }
 
     @Override
-    public Linearizable withAnswers(Predicate<String> refusal, Predicate<String> unknown) {
-        return with(own -> own.withAnswers(answer -> refusal.test(answer) ? Answers.Meaning.REFUSAL
-                : unknown.test(answer) ? Answers.Meaning.UNKNOWN : Answers.Meaning.RESULT));
+    public Linearizable withAnswers(Predicate<Object> refusal, Predicate<Object> unknown) {
+        return with(own -> own.withAnswers(reply -> refusal.test(KeptAnswer.in(reply)) ? Answers.Meaning.REFUSAL
+                : unknown.test(KeptAnswer.in(reply)) ? Answers.Meaning.UNKNOWN : Answers.Meaning.RESULT));
     }
 
     @Override
-    public Linearizable withReads(Predicate<String> reads) {
-        return with(own -> own.withReads(reads));
+    public Linearizable withReads(Predicate<Object> reads) {
+        return new ModelProperty(scenario -> invariant.apply(scenario)
+                .withReads(command -> reads.test(scenario.commands.command(command))));
     }
 
     @Override

@@ -1,11 +1,12 @@
 package dev.heddle.api.internal;
 
 import dev.heddle.api.SequentialModel;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.invariants.linearizability.SequentialSpec;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A {@link SequentialModel} as a specification over the texts of commands. */
+/** A {@link SequentialModel} as a specification of the engine, which knows commands only as text. */
 public final class ModelSpec<S> implements SequentialSpec<S> {
     /** The size of the cache of parsed commands. Searches apply the same few commands repeatedly. */
     private static final int MAX_KNOWN = 1_000;
@@ -27,12 +28,11 @@ public final class ModelSpec<S> implements SequentialSpec<S> {
     }
 
     @Override
-    public S step(S state, String command, String answer) {
+    public S step(S state, String command, Reply answer) {
         if (messages.size() > MAX_KNOWN) {
             messages.clear();
         }
         Object message = messages.computeIfAbsent(command, scenario.commands::command);
-        ClientCommands.requireFit(answer);
-        return model.step(state, message, answer);
+        return model.step(state, message, answer == null ? null : KeptAnswer.in(answer));
     }
 }

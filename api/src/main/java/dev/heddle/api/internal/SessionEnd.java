@@ -6,7 +6,8 @@ import dev.heddle.harness.invariant.Violation;
 /**
  * The result of a session, as the value of its {@link Reply}. Properties do not get it as an answer.
  *
- * @param last the answer to the session's last call, or null if it has made none
+ * @param last the session's result: an error that it has ignored, or else the answer to its last call; null if it
+ *     has made no call
  * @param thrown the exception that has ended the session, or null
  * @param violation null unless that exception is a failure of the application
  */

@@ -21,6 +21,8 @@ public final class NetworkHost {
     private boolean lookedUp;
     private boolean lostContact;
     private boolean madeContact;
+    private long connects;
+    private long exchanges;
 
     NetworkHost() {}
 
@@ -97,9 +99,25 @@ public final class NetworkHost {
         return lookedUp;
     }
 
-    /** Records that the host opens a connection. */
+    /** Records that the host opens or accepts a connection. */
     public void makeContact() {
         madeContact = true;
+        connects++;
+    }
+
+    /** Returns a counter that grows with each attempt to connect. */
+    public long connects() {
+        return connects;
+    }
+
+    /** Records that a peer has accepted a connection or sent bytes, or that the host has sent a datagram. */
+    public void reachPeer() {
+        exchanges++;
+    }
+
+    /** Returns a counter that grows each time that the host {@linkplain #reachPeer reaches a peer}. */
+    public long exchanges() {
+        return exchanges;
     }
 
     /** Records that a fault has broken or stalled one of the host's connections. */

@@ -52,6 +52,11 @@ public interface Cluster {
     /** Returns true if no fault has happened in the execution, and no command was sent to a node that was down. */
     boolean faultFree();
 
+    /** Returns true during a fair end. */
+    default boolean isInFairEnd() {
+        return false;
+    }
+
     /** Returns the time of the last fault, like {@link #nowNanos}, or 0. A pause counts until its end. */
     default long lastFaultNanos() {
         return 0;

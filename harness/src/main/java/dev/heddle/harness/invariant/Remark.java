@@ -21,7 +21,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         CHECKED,
         /** The id of an invariant whose check reached a limit before it had a result. */
         UNDECIDED,
-        /** A clause that says why the property that is the subject could not read a service. */
+        /** A clause that says why the property that is the subject was not decided, and what to do. */
         UNREAD,
         /** No text. The subject is a process that came up, or did its work without an error. */
         CAME_UP,
@@ -43,10 +43,10 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         SUBSTITUTED,
         /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
         SERVER,
-        /** The node of a database that the scenario provides. */
-        OFFERED,
-        /** The node of a database to which a client has logged in. */
-        USED,
+        /** The sentence that refuses a pass, unless some execution of the search has {@link #MET} its subject. */
+        REQUIRED,
+        /** No text. The subject is that of a {@link #REQUIRED} remark. */
+        MET,
         /** The name of a container, or of another server that has run on the machine of a test. */
         CONTAINER,
         /** The name of a protocol that the application has used, which decides the limits of the network to name. */

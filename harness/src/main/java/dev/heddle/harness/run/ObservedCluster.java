@@ -116,6 +116,11 @@ final class ObservedCluster implements Cluster {
     }
 
     @Override
+    public boolean isInFairEnd() {
+        return cluster.isInFairEnd();
+    }
+
+    @Override
     public boolean faultFree() {
         return cluster.faultFree();
     }

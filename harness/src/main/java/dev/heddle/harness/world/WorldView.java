@@ -53,6 +53,11 @@ final class WorldView implements Cluster {
     }
 
     @Override
+    public boolean isInFairEnd() {
+        return world.fairEnd().isRunning();
+    }
+
+    @Override
     public boolean faultFree() {
         return world.faultFree();
     }

@@ -52,10 +52,17 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
         private final BitSet probes = new BitSet();
         /** The last answer to a probe that was an error, or null. */
         private String refusal;
+        private ClientEvent lastProbe;
         private int seen;
         private boolean probeAnswered;
         private boolean served;
         private boolean applies;
+
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
+            read(cluster);
+            return null;
+        }
 
         @Override
         public void nextRound(Cluster cluster) {
@@ -78,32 +85,35 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
             int waiting = answered.nextClearBit(0);
             if (probed && !probeAnswered) {
                 return Violation.of(ID, List.of(), "after faults have stopped, no node answers as promised to "
-                        + operations.get(operations.size() - 1).text()
+                        + lastProbe.text()
                         + (refusal == null ? "" : "; the last answer is " + Text.line(refusal)));
             } else if (probed && !despiteProbe || !cluster.faultFree() || waiting >= operations.size()) {
                 return null;
             }
             ClientEvent asked = operations.get(waiting);
             String node = cluster.name(asked.node());
-            return Violation.of(ID, List.of(node), asked.client() + " sent " + Text.line(asked.text()) + " to " + node
-                    + " and was not answered as promised, although no fault happened");
+            String waits = asked.begins(ClientEvent.Role.SESSION) ? "a session of " + node + " did not end"
+                    : asked.client() + " sent " + Text.line(asked.text()) + " to " + node
+                            + " and was not answered as promised";
+            return Violation.of(ID, List.of(node), waits + ", although no fault happened");
         }
 
         private void read(Cluster cluster) {
             List<ClientEvent> events = cluster.clients();
             while (seen < events.size()) {
-                take(events.get(seen++));
+                take(events.get(seen++), cluster.isInFairEnd());
             }
         }
 
-        private void take(ClientEvent event) {
+        private void take(ClientEvent event, boolean late) {
             if (event instanceof ClientEvent.Invoked) {
                 boolean probe = event.client().equals(Workload.PROBER);
                 probes.set(event.operation(), probe);
+                lastProbe = probe ? event : lastProbe;
                 if (event.operation() == operations.size()) {
                     operations.add(event);
-                    // Only one of the probes needs an answer.
-                    answered.set(event.operation(), probe);
+                    // Only one of the probes needs an answer, and the queries of other properties get too little time.
+                    answered.set(event.operation(), probe || late);
                 }
             } else if (progress.test(event.text())) {
                 boolean probe = probes.get(event.operation());

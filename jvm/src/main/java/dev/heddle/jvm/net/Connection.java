@@ -196,7 +196,7 @@ public final class Connection implements Impairments.Flow {
                 peer.abort();
             } else {
                 peer.established = true;
-                peer.send(Segment.Kind.ACCEPT, () -> change(() -> established = !reset));
+                peer.send(Segment.Kind.ACCEPT, () -> hear(() -> established = !reset));
                 listener.accepts().accept(peer);
             }
         });
@@ -306,6 +306,14 @@ public final class Connection implements Impairments.Flow {
         long idleSeconds = TimeUnit.NANOSECONDS.toSeconds(port.nowNanos() - usedNanos);
         return "closes its connection with " + peerNode.name() + (kind == Segment.Kind.RESET ? " by a reset" : "")
                 + (idleSeconds > 0 ? ", after " + idleSeconds + "s without traffic" : "");
+    }
+
+    /** Applies a change that shows that the peer is there. */
+    private void hear(Runnable update) {
+        if (!isExternal()) {
+            node.host().reachPeer();
+        }
+        change(update);
     }
 
     private void change(Runnable update) {
@@ -443,7 +451,7 @@ public final class Connection implements Impairments.Flow {
             if (tap != null) {
                 tap.received(data);
             }
-            change(() -> received.add(ByteBuffer.wrap(data)));
+            hear(() -> received.add(ByteBuffer.wrap(data)));
         }
     }
 

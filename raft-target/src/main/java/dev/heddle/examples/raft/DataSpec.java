@@ -1,5 +1,6 @@
 package dev.heddle.examples.raft;
 
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.invariants.linearizability.SequentialSpec;
 import dev.heddle.raft.StateMachine;
 import java.util.Collections;
@@ -39,7 +40,7 @@ final class DataSpec implements SequentialSpec<DataSpec.State> {
     }
 
     @Override
-    public State step(State state, String request, String answer) {
+    public State step(State state, String request, Reply answer) {
         if (part(request).equals(ADMINISTRATION)) {
             return state;
         }
@@ -49,7 +50,7 @@ final class DataSpec implements SequentialSpec<DataSpec.State> {
         StateMachine copy = machine.get();
         copy.restore(state.data);
         String result = known != null ? known : isRead(command) ? copy.query(command) : copy.apply(0, command);
-        String told = answer == null ? null : Answered.result(answer);
+        String told = answer == null ? null : Answered.result(answer.text());
         if (told != null && !told.equals(result)) {
             return null;
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.raft.KeyValueStore;
 import dev.heddle.raft.WordList;
 import org.junit.jupiter.api.Test;
@@ -14,20 +15,20 @@ class DataSpecTest {
 
     @Test
     void aReadReturnsTheAppendedWords() {
-        DataSpec.State one = WORDS.step(WORDS.initial(), "append w1", "Committed{index=4}");
-        assertNotNull(WORDS.step(one, "read", "Result{[w1]}"));
-        assertNull(WORDS.step(one, "read", "Result{[]}"), "a stale read");
-        assertNull(WORDS.step(WORDS.initial(), "read", "Result{[w1]}"), "a read of what nobody wrote");
+        DataSpec.State one = WORDS.step(WORDS.initial(), "append w1", new Reply("Committed{index=4}"));
+        assertNotNull(WORDS.step(one, "read", new Reply("Result{[w1]}")));
+        assertNull(WORDS.step(one, "read", new Reply("Result{[]}")), "a stale read");
+        assertNull(WORDS.step(WORDS.initial(), "read", new Reply("Result{[w1]}")), "a read of what nobody wrote");
     }
 
     @Test
     void aRepeatedCommandIsAppliedAgainUnlessPrefixedWithOnce() {
         DataSpec.State one = WORDS.step(WORDS.initial(), "append w1", null);
-        assertNotNull(WORDS.step(WORDS.step(one, "append w1", null), "read", "Result{[w1, w1]}"));
-        DataSpec.State once = WORDS.step(WORDS.initial(), "once append w1", "Committed{index=1 result=1}");
-        DataSpec.State again = WORDS.step(once, "once append w1", "Committed{index=2 result=1}");
+        assertNotNull(WORDS.step(WORDS.step(one, "append w1", null), "read", new Reply("Result{[w1, w1]}")));
+        DataSpec.State once = WORDS.step(WORDS.initial(), "once append w1", new Reply("Committed{index=1 result=1}"));
+        DataSpec.State again = WORDS.step(once, "once append w1", new Reply("Committed{index=2 result=1}"));
         assertEquals(once, again);
-        assertNull(WORDS.step(once, "once append w1", "Committed{index=2 result=2}"), "applied twice");
+        assertNull(WORDS.step(once, "once append w1", new Reply("Committed{index=2 result=2}")), "applied twice");
     }
 
     @Test
@@ -38,11 +39,11 @@ class DataSpecTest {
 
     @Test
     void compareAndSetReportsWhetherItSucceeded() {
-        DataSpec.State one = KEYS.step(KEYS.initial(), "put k1 v1", "Committed{index=1}");
-        assertNull(KEYS.step(one, "once cas k1 v1 v2", "Committed{index=2 result=failed}"));
-        DataSpec.State two = KEYS.step(one, "once cas k1 v1 v2", "Committed{index=2 result=ok}");
-        assertNotNull(KEYS.step(two, "get k1", "Result{v2}"));
-        assertNull(KEYS.step(two, "get k1", "Result{v1}"));
+        DataSpec.State one = KEYS.step(KEYS.initial(), "put k1 v1", new Reply("Committed{index=1}"));
+        assertNull(KEYS.step(one, "once cas k1 v1 v2", new Reply("Committed{index=2 result=failed}")));
+        DataSpec.State two = KEYS.step(one, "once cas k1 v1 v2", new Reply("Committed{index=2 result=ok}"));
+        assertNotNull(KEYS.step(two, "get k1", new Reply("Result{v2}")));
+        assertNull(KEYS.step(two, "get k1", new Reply("Result{v1}")));
     }
 
     @Test
@@ -52,6 +53,6 @@ class DataSpecTest {
         assertEquals("", WORDS.part("append w1"));
         assertEquals(KEYS.part("members n1 n2"), KEYS.part("transfer n1"));
         DataSpec.State state = WORDS.initial();
-        assertEquals(state, WORDS.step(state, "members n1", "Committed{index=7}"));
+        assertEquals(state, WORDS.step(state, "members n1", new Reply("Committed{index=7}")));
     }
 }

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +40,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
             return Optional.empty();
         }
         return Stream.<Supplier<Optional<String>>>of(this::lostExecutions, this::notStarted, this::notUp,
-                this::heldBack, this::notReady, this::unusedDatabase, this::onlyErrors, this::nothingToCheck,
+                this::heldBack, this::notReady, this::unmetRequirement, this::onlyErrors, this::nothingToCheck,
                 this::ignoredCommands, this::undecidedProperty)
                 .flatMap(requirement -> requirement.get().stream()).findFirst();
     }
@@ -80,11 +79,10 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 + "; correct it, or fix the application's start");
     }
 
-    private Optional<String> unusedDatabase() {
-        return extent().texts(Topic.OFFERED).stream().filter(name -> !extent().texts(Topic.USED).contains(name))
-                .map(name -> "no client ever logged in to the database " + name
-                        + "; give the scenario the application's URL, user and password")
-                .findFirst();
+    private Optional<String> unmetRequirement() {
+        return extent().remarks().keySet().stream().filter(remark -> remark.topic() == Topic.REQUIRED)
+                .filter(remark -> extent().count(new Remark(Topic.MET, remark.subject(), "")) == 0)
+                .map(Remark::text).findFirst();
     }
 
     private Optional<String> onlyErrors() {
@@ -131,9 +129,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 : 0;
         if (undecided > 0 && undecided >= decided || isAtLeastHalf(unsettled)) {
             return Optional.of(property.id() + " is undecided in " + share(Math.max(undecided, unsettled))
-                    + (property.appliesToEachExecution()
-                            ? ", because " + obstacle(property)
-                            : ", because they reached a limit; " + AT_LIMIT));
+                    + ", because " + obstacle(property));
         }
         if (decided == 0) {
             return Optional.of(
@@ -144,11 +140,11 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 + ", because it needs " + property.needs() + "; guard it with isUp, or keep those nodes running");
     }
 
-    /** Returns the reason why a property could not read the state for most of an execution, and the remedy. */
+    /** Returns the reason why a property was left undecided, and the remedy. */
     private String obstacle(Invariant property) {
-        String unread = remarksOn(property, Topic.UNREAD).collect(Collectors.joining(", or "));
-        return unread.isEmpty() ? "an actor that it reads was in a handler most of the time; end that wait"
-                : unread + "; correct the query, or the application";
+        return remarksOn(property, Topic.UNREAD).findFirst().orElse(property.appliesToEachExecution()
+                ? "an actor that it reads was in a handler most of the time; end that wait"
+                : "they reached a limit; " + AT_LIMIT);
     }
 
     private boolean isSeldomChecked(Invariant invariant) {

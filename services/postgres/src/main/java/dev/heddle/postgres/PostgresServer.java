@@ -76,7 +76,9 @@ public final class PostgresServer {
         service = new LockstepService(host, tree, ClientSession::new);
         host.process().node().limitConnections();
         if (host.process().node().isService()) {
-            host.port().remark(new Remark(Remark.Topic.OFFERED, host.owner().name()));
+            String name = host.owner().name();
+            host.port().remark(new Remark(Remark.Topic.REQUIRED, name, "no client ever logged in to the database "
+                    + name + "; give the scenario the application's URL, user and password"));
         }
         host.port().dependsOn(PRODUCT, majorVersion());
         host.port().remark(new Remark(Remark.Topic.SOUGHT,

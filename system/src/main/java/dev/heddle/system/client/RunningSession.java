@@ -1,9 +1,10 @@
 package dev.heddle.system.client;
 
-import dev.heddle.api.HttpAnswer;
 import dev.heddle.api.HttpSession;
 import dev.heddle.api.Session;
+import dev.heddle.api.internal.HttpStatus;
 import dev.heddle.api.internal.RandomDraws;
+import dev.heddle.api.internal.SessionEnd;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Reply;
@@ -36,7 +37,11 @@ final class RunningSession implements Session {
     private long seed;
     /** The number of loops that the same code has begun. */
     private int loops;
+    private final long connectsBefore;
+    private final long exchangesBefore;
     private Reply last;
+    /** The last answer with an HTTP status from 500 on, or null. */
+    private Reply serverError;
 
     /** A call that may throw one kind of checked exception. */
     interface Call<T, E extends Exception> {
@@ -50,11 +55,22 @@ final class RunningSession implements Session {
         this.machine = machine;
         seed = plan.seed();
         rng = new Rng(seed);
+        connectsBefore = machine.host().connects();
+        exchangesBefore = machine.host().exchanges();
     }
 
-    /** Returns the answer to the last call, or null if there was none. */
-    Reply last() {
-        return last;
+    /** Returns the result as {@link SessionEnd#last} defines it. */
+    Reply result() {
+        if (last == null && machine.host().connects() > connectsBefore && !hasReachedPeer()) {
+            ConnectException refusal = new ConnectException("no server has accepted a connection");
+            return new Reply(refusal.getMessage(), refusal, true, false);
+        }
+        return serverError != null ? serverError : last;
+    }
+
+    /** Returns true if the client's machine has reached a peer during this session, perhaps for another session. */
+    boolean hasReachedPeer() {
+        return machine.host().exchanges() > exchangesBefore;
     }
 
     @Override
@@ -152,8 +168,12 @@ final class RunningSession implements Session {
     private <T, E extends Exception> T run(Call<T, E> code, Consumer<Reply> ended) throws E {
         try {
             T result = code.run();
-            boolean error = result instanceof HttpAnswer http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
-            ended.accept(all.commands.reply(result == null ? "null" : result, error, null));
+            int status = HttpStatus.of(result);
+            Reply kept = all.commands.reply(result == null ? "null" : result, false, null);
+            Reply reply = new Reply(kept.text(), kept.value(), status >= HttpURLConnection.HTTP_INTERNAL_ERROR,
+                    HttpStatus.isRejection(status));
+            serverError = reply.error() ? reply : serverError;
+            ended.accept(reply);
             return result;
         } catch (Exception e) {
             String text = StableText.of(e.getClass().getSimpleName() + ": " + e.getMessage());

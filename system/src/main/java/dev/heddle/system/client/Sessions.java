@@ -12,14 +12,17 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.FutureCalls;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -58,13 +61,29 @@ public final class Sessions {
         Session.Code code = query == null ? client : any -> readBack(query, session);
         new Thread(() -> {
             Throwable thrown = run(code, session);
-            SessionEnd end = new SessionEnd(session.last(), thrown,
+            Reply result = session.result();
+            if (thrown == null && query == null && session.hasReachedPeer()) {
+                port.remark(new Remark(Remark.Topic.MET, machine.node().name(), ""));
+            }
+            SessionEnd end = new SessionEnd(result, thrown,
                     thrown == null || query != null ? null : judge(thrown, session));
-            String text = thrown != null ? describe(thrown).type() + ": " + describe(thrown).message()
-                    : session.last() == null ? "done" : session.last().text();
+            TestFailure failure = thrown == null ? null : describe(thrown, machine);
+            String text = failure != null ? failure.type() + ": " + failure.message()
+                    : result == null ? "done" : result.text();
             port.respond(new Response(SimulatedThread.currentOwner(), command.from(), command.operation(),
                     end.reply(text)));
         }, "session-" + session.number()).start();
+    }
+
+    /** Records what a pass needs of a client, at the end of an execution. */
+    public void require(SimulatedProcess client) {
+        String name = client.node().name();
+        port.remark(new Remark(Remark.Topic.REQUIRED, name, "no session of the client " + name + " reached a server and"
+                + " ran to its end; see where it waits or connects, or run more executions"));
+        FutureCalls.lostIn(client).filter(AssertionError.class::isInstance)
+                .ifPresent(thrown -> port.remark(new Remark(Remark.Topic.REQUIRED, "the futures of " + name,
+                        "an assertion of the client " + name + " failed in a future that nobody read, at "
+                                + describe(thrown, client).place() + "; wait for that future")));
     }
 
     private static void readBack(SessionCalls.Query query, RunningSession session) throws Exception {
@@ -95,12 +114,14 @@ public final class Sessions {
         }
     }
 
-    /** Returns the violation that an exception stands for, or null if a fault can explain it. */
+    /** Returns the violation that an exception stands for, or null if a fault or a late port can explain it. */
     private Violation judge(Throwable thrown, RunningSession session) {
-        TestFailure failure = describe(thrown);
+        TestFailure failure = describe(thrown, SimulatedProcess.current());
         port.log().notes().addLazily(() -> new Note(Note.Kind.LOSS,
                 "ends with " + failure.type(), "", new Note.Site(failure.place(), "")));
-        if (!port.faultFree() && !CauseChain.anyMatch(thrown, Error.class::isInstance)) {
+        if (CauseChain.anyMatch(thrown, ConnectException.class::isInstance) && application.mayOpenMorePorts()) {
+            return null;
+        } else if (!port.faultFree() && !CauseChain.anyMatch(thrown, Error.class::isInstance)) {
             port.remark(new Remark(Remark.Topic.SOUGHT, "the rest of the sessions that threw after a fault"));
             return null;
         }
@@ -109,9 +130,9 @@ public final class Sessions {
                         + ": " + failure.message() + (failure.place().isEmpty() ? "" : " at " + failure.place()));
     }
 
-    private static TestFailure describe(Throwable thrown) {
+    private static TestFailure describe(Throwable thrown, SimulatedProcess machine) {
         return TestFailure.of(thrown, stack -> Stream.of(stack)
-                .filter(frame -> SimulatedProcess.current().isApplication(frame.getClassName())
+                .filter(frame -> machine.isApplication(frame.getClassName())
                         && ApplicationCode.contains(frame.getClassName()))
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).findFirst().orElse(""));
     }

@@ -25,6 +25,11 @@ record ApplicationPorts(Supplier<Stream<ProcessHost>> hosts, boolean knownReady)
     }
 
     @Override
+    public boolean mayOpenMorePorts() {
+        return !knownReady && hosts.get().anyMatch(host -> host.process().uptimeNanos() < FIRST_PORT_NANOS);
+    }
+
+    @Override
     public List<InetSocketAddress> open() {
         return hosts.get().flatMap(host -> host.serverPorts().stream()
                 .map(port -> InetSocketAddress.createUnresolved(host.process().node().name(), port))).toList();

@@ -122,6 +122,8 @@ public final class ProcessSystem extends ScenarioSystem {
     public void executionEnded() {
         observe(() -> Stream.of(hosts).filter(Objects::nonNull).forEach(starts::add));
         starts.reportTo(world.port());
+        observe(() -> Stream.of(hosts).filter(host -> host != null && host.process().node().isClient())
+                .forEach(client -> sessions.require(client.process())));
     }
 
     @Override

@@ -112,6 +112,24 @@ class EarnedPassTest {
         expect("Tills#" + scenario, "--executions 20", exit, words);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            doesNothing           |  2 | no session of the client shopper reached a server
+            hidesARefusal         |  2 | no session of the client shopper reached a server
+            hidesADeadServer      | 10 | no server has accepted a connection
+            getsErrorsWithTheJdk  | 10 | a session of shopper does not succeed in the end
+            ignoresAnError        | 10 | its result is HttpAnswer[status=500
+            oneOfTwoHangs         |  2 | no session of the client payer reached a server and ran to its end
+            mostSessionsHang      |  2 | most sessions of shopper did not end
+            assertsInAFuture      |  2 | failed in a future that nobody read, at Shoppers.java
+            thinksForLong         |  0 | no violation
+            waitsForTheSecondPort |  0 | no violation
+            hasAModelOfStrings    |  0 | no violation
+            """)
+    void clientsThatAreCodeMustReachTheApplicationAndEnd(String scenario, int exit, String words) {
+        expect("Shoppers#" + scenario, "--executions 10", exit, words);
+    }
+
     @Test
     void aCommandWhoseHandlerThrowsIsNotHandled() {
         expect("Tills#alwaysThrows", "--executions 5 --skip-invariant no-uncaught-exception", ExitCode.USAGE,

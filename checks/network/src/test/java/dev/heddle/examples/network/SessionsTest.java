@@ -95,7 +95,7 @@ class SessionsTest {
                     return Integer.valueOf(session.http().post("/").body());
                 })))
                 .check(Property.linearizable(0, (count, request, answer) -> !request.equals("increment") ? count
-                        : answer == null || answer.equals("" + (count + 1)) ? Integer.valueOf(count + 1) : null));
+                        : answer == null || answer.equals(count + 1) ? Integer.valueOf(count + 1) : null));
     }
 
     private static void passes(ScenarioSupplier scenario) {

@@ -41,7 +41,7 @@ final class RegisterScenario {
                 : register.weight("recover", 0);
     }
 
-    private static String step(String value, Object request, String answer) {
+    private static String step(String value, Object request, Object answer) {
         if (request instanceof Write write) {
             return write.value();
         }

@@ -24,7 +24,7 @@ final class BankScenario {
     }
 
     /** Returns the balance after a request, or null if the answer contradicts that balance. */
-    private static Integer serve(Integer balance, Object request, String answer) {
+    private static Integer serve(Integer balance, Object request, Object answer) {
         int after = balance + ((Serve) request).amount();
         return answer == null || answer.equals("balance " + after) ? after : null;
     }

@@ -1,5 +1,7 @@
 package dev.heddle.invariants.linearizability;
 
+import dev.heddle.harness.invariant.Reply;
+
 /** Classifies the answers that clients get. */
 @FunctionalInterface
 public interface Answers {
@@ -13,5 +15,5 @@ public interface Answers {
         UNKNOWN
     }
 
-    Meaning of(String answer);
+    Meaning of(Reply answer);
 }

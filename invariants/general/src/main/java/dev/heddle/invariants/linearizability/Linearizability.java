@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.invariants.linearizability.Answers.Meaning;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
@@ -134,9 +135,9 @@ public final class Linearizability<S> implements Invariant {
                 ClientEvent event = events.get(now);
                 if (event instanceof ClientEvent.Invoked) {
                     invoked(event, now);
-                } else if (hasMeaning((ClientEvent.Answered) event)) {
+                } else if (event instanceof ClientEvent.Answered answer && hasMeaning(answer)) {
                     Tracked operation = operations.get(event.operation());
-                    Verdict verdict = answered(operation, event.text(), now);
+                    Verdict verdict = answered(operation, answer.reply(), now);
                     if (verdict == Verdict.NOT_LINEARIZABLE) {
                         return violation(cluster, event, operation);
                     }
@@ -177,7 +178,7 @@ public final class Linearizability<S> implements Invariant {
             operation.copies++;
         }
 
-        private Verdict answered(Tracked operation, String answer, int now) {
+        private Verdict answered(Tracked operation, Reply answer, int now) {
             Meaning meaning = operation.answered ? Meaning.UNKNOWN : answers.of(answer);
             if (meaning == Meaning.RESULT) {
                 operation.answered = true;

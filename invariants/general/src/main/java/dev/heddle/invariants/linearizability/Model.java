@@ -1,6 +1,7 @@
 package dev.heddle.invariants.linearizability;
 
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Reply;
 import java.util.function.Predicate;
 
 /**
@@ -16,7 +17,7 @@ record Model<S>(SequentialSpec<S> spec, Predicate<String> reads) {
     }
 
     /** Returns the state after an operation, or null if the answer is wrong in this state. */
-    S step(S state, String command, String answer) {
+    S step(S state, String command, Reply answer) {
         S after = spec.step(state, command, answer);
         if (after != null && reads.test(command) && !after.equals(state)) {
             throw HookError.wrong("Linearizability.withReads", "takes '" + command

@@ -1,5 +1,6 @@
 package dev.heddle.invariants.linearizability;
 
+import dev.heddle.harness.invariant.Reply;
 import java.util.Objects;
 
 /**
@@ -9,9 +10,9 @@ import java.util.Objects;
  * @param command the text of the command
  * @param invokedAt the time when the command was first sent
  * @param answeredAt the time of the answer, or {@link #PENDING}
- * @param answer the text of the answer, or null while the operation is pending
+ * @param answer the answer, or null while the operation is pending
  */
-record Operation(String client, String command, int invokedAt, int answeredAt, String answer) {
+record Operation(String client, String command, int invokedAt, int answeredAt, Reply answer) {
     /** The time of a missing answer. The operation may take effect at any time, or never. */
     static final int PENDING = Integer.MAX_VALUE;
 
@@ -29,8 +30,8 @@ record Operation(String client, String command, int invokedAt, int answeredAt, S
     }
 
     /** Returns a copy with an answer. */
-    Operation answered(int at, String text) {
-        return new Operation(client, command, invokedAt, at, text);
+    Operation answered(int at, Reply reply) {
+        return new Operation(client, command, invokedAt, at, reply);
     }
 
     /** Returns a copy without the answer. Every order that explains this operation also explains the copy. */

@@ -96,7 +96,7 @@ final class Part<S> {
                 conflict.stream().flatMap(o -> Stream.of(o.invokedAt(), o.answeredAt())).sorted().toList();
         int others = history.answered().size() - conflict.size();
         return conflict.stream()
-                .map(o -> o.client() + " " + o.command() + " -> " + o.answer()
+                .map(o -> o.client() + " " + o.command() + " -> " + o.answer().text()
                         + " [" + (times.indexOf(o.invokedAt()) + 1) + "-" + (times.indexOf(o.answeredAt()) + 1) + "]")
                 .collect(Collectors.joining(", ", "", others == 0 ? "" : "; " + others + " more answered"));
     }

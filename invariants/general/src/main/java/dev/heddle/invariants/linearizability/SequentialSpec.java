@@ -1,5 +1,7 @@
 package dev.heddle.invariants.linearizability;
 
+import dev.heddle.harness.invariant.Reply;
+
 /**
  * The sequential specification of the data: the effect and the answer of each operation on a single copy.
  *
@@ -15,7 +17,7 @@ public interface SequentialSpec<S> {
      * @param answer the answer to the client, or null if it is unknown and any answer is right
      * @return the state afterwards, or null if the answer is wrong in this state
      */
-    S step(S state, String command, String answer);
+    S step(S state, String command, Reply answer);
 
     /**
      * Returns the part of the data that an operation concerns, such as the key in {@code put k v}. Operations on

@@ -1,5 +1,6 @@
 package dev.heddle.invariants.linearizability;
 
+import dev.heddle.harness.invariant.Reply;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -10,7 +11,7 @@ import java.util.Map;
  */
 final class Steps<S> {
     /** Operations with equal commands and equal answers are of one kind. */
-    record Kind(String command, String answer) {
+    record Kind(String command, Reply answer) {
         static Kind of(Operation operation) {
             return new Kind(operation.command(), operation.answer());
         }

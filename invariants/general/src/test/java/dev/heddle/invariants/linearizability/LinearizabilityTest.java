@@ -11,6 +11,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.invariants.linearizability.Answers.Meaning;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how the linearizability monitor treats commands, responses, refusals and retries. */
 class LinearizabilityTest {
     private final Linearizability<String> invariant = Linearizability.of(new Register()).withAnswers(
-            answer -> switch (answer) {
+            answer -> switch (answer.text()) {
                 case "refused" -> Meaning.REFUSAL;
                 case "timeout" -> Meaning.UNKNOWN;
                 default -> Meaning.RESULT;
@@ -223,7 +224,8 @@ class LinearizabilityTest {
             List<Operation> history = RandomHistory.wild(random);
             // All timestamps are distinct.
             List<Operation> refused = history.stream().filter(o -> o.isPending() && random.nextInt(3) == 0)
-                    .map(o -> o.answered(o.invokedAt() + 10 * (1 + random.nextInt(500)), "refused")).toList();
+                    .map(o -> o.answered(o.invokedAt() + 10 * (1 + random.nextInt(500)), new Reply("refused")))
+                    .toList();
             broken += holds(history, refused, invariant) ? 0 : 1;
             holds(history, refused, invariant.withReads(Register::isRead));
         }

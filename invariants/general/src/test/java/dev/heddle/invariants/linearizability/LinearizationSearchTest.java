@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
 import dev.heddle.invariants.linearizability.OperationHistory.Entry;
 import java.util.ArrayList;
@@ -26,11 +27,11 @@ class LinearizationSearchTest {
     private static final int BOUND = 10_000_000;
 
     private static Operation put(int from, int to, String value) {
-        return new Operation("c1", "put k " + value, from, to, "ok");
+        return new Operation("c1", "put k " + value, from, to, new Reply("ok"));
     }
 
     private static Operation get(int from, int to, String value) {
-        return new Operation("c2", "get k", from, to, value);
+        return new Operation("c2", "get k", from, to, new Reply(value));
     }
 
     private static Operation maybe(int from, String value) {

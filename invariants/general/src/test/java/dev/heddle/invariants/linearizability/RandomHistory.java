@@ -1,5 +1,6 @@
 package dev.heddle.invariants.linearizability;
 
+import dev.heddle.harness.invariant.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -40,7 +41,7 @@ final class RandomHistory {
             state = happens ? Register.after(state, command) : state;
             String client = "c" + i;
             operations.add(answered
-                    ? new Operation(client, command, from, to, changed(answer, random))
+                    ? new Operation(client, command, from, to, new Reply(changed(answer, random)))
                     : Operation.pending(client, command, from));
         }
         return operations;

@@ -1,5 +1,7 @@
 package dev.heddle.invariants.linearizability;
 
+import dev.heddle.harness.invariant.Reply;
+
 /**
  * Named registers, initially empty. {@code put k v} returns {@code ok}, {@code get k} the value, {@code swap k v} the
  * previous value, and {@code add k v} the value after appending.
@@ -13,8 +15,8 @@ final class Register implements SequentialSpec<String> {
     }
 
     @Override
-    public String step(String state, String command, String answer) {
-        return answer == null || answer.equals(answer(state, command)) ? after(state, command) : null;
+    public String step(String state, String command, Reply answer) {
+        return answer == null || answer.text().equals(answer(state, command)) ? after(state, command) : null;
     }
 
     static String after(String state, String command) {

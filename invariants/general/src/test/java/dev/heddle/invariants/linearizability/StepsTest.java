@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.invariants.linearizability.Steps.State;
 import org.junit.jupiter.api.Test;
 
@@ -17,14 +18,14 @@ class StepsTest {
         }
 
         @Override
-        public String step(String state, String command, String answer) {
+        public String step(String state, String command, Reply answer) {
             asked++;
             return new Register().step(state, command, answer);
         }
     }));
 
     private State<String> after(State<String> state, String command, String answer) {
-        return steps.after(state, new Steps.Kind(command, answer));
+        return steps.after(state, new Steps.Kind(command, answer == null ? null : new Reply(answer)));
     }
 
     @Test
