@@ -71,6 +71,11 @@ public final class ClientSocket {
 
     /** Makes the process's writes fail, like a reset. */
     public void close() throws IOException {
-        channel.close();
+        // Closing alone can take effect later: while another worker starts a program, that child shares the socket.
+        try (SocketChannel closing = channel) {
+            if (closing.isOpen()) {
+                closing.shutdownInput().shutdownOutput();
+            }
+        }
     }
 }
