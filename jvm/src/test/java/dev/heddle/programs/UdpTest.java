@@ -33,6 +33,21 @@ class UdpTest {
     }
 
     @Test
+    void aConnectedSocketIgnoresOtherSenders() {
+        assertOnBoth("peer", () -> {
+            try (var socket = new DatagramSocket(anyPort()); var peer = new DatagramSocket(anyPort());
+                    var stranger = new DatagramSocket(anyPort())) {
+                socket.connect(peer.getLocalSocketAddress());
+                stranger.send(new DatagramPacket("else".getBytes(), 4, socket.getLocalSocketAddress()));
+                peer.send(new DatagramPacket("peer".getBytes(), 4, socket.getLocalSocketAddress()));
+                DatagramPacket packet = new DatagramPacket(new byte[4], 4);
+                socket.receive(packet);
+                return new String(packet.getData());
+            }
+        });
+    }
+
+    @Test
     void waitingEndsAtTheTimeout() {
         assertOnBoth("SocketTimeoutException: Receive timed out", () -> {
             try (var socket = new DatagramSocket(anyPort())) {

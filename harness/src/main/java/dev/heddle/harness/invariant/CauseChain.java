@@ -44,7 +44,16 @@ public final class CauseChain {
     }
 
     private static Stream<Throwable> of(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+        return Stream.iterate(thrown, Objects::nonNull, CauseChain::causeOf).limit(MAX_CAUSES);
+    }
+
+    /**
+     * Returns the cause of an exception, or null. Omits the {@code ClassNotFoundException} behind a missing class,
+     * which the JVM attaches only at the first attempt, so that later executions would differ.
+     */
+    public static Throwable causeOf(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        return thrown instanceof NoClassDefFoundError && cause instanceof ClassNotFoundException ? null : cause;
     }
 
     /** Returns true if the message of an exception contains a text. */

@@ -95,10 +95,10 @@ final class NoUncaughtException implements Invariant {
     private static Throwable origin(Throwable thrown) {
         Throwable last = thrown;
         for (int i = 0; i < MAX_CAUSES; i++) {
-            if (topFrame(last) != null || last.getCause() == null) {
+            if (topFrame(last) != null || CauseChain.causeOf(last) == null) {
                 return last;
             }
-            last = last.getCause();
+            last = CauseChain.causeOf(last);
         }
         return last;
     }
