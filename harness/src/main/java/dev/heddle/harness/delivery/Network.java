@@ -283,6 +283,15 @@ public final class Network {
         }
     }
 
+    void assertConsistent() {
+        for (int i = 0; i < activeCount; i++) {
+            assert active[i].activeIndex == i : "a channel has lost its place";
+            assert active[i].size() > 0 && !blocked(active[i]) : "an active channel cannot deliver";
+        }
+        assert channels.stream().filter(channel -> channel.size() > 0 && !blocked(channel)).count() == activeCount
+                : "a channel that can deliver is not active";
+    }
+
     /** Caps the arrival time of all pending messages. */
     void dueBy(long nanos) {
         for (Channel c : channels) {

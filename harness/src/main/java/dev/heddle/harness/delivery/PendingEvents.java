@@ -160,6 +160,16 @@ public final class PendingEvents {
         network.crashed(node);
     }
 
+    /** Asserts the invariants that hold between two steps. */
+    public void assertConsistent() {
+        network.assertConsistent();
+        timers.assertConsistent();
+        for (Pending pending : ready) {
+            assert pending.turn != null && pending.isQueued() : "a ready step has nothing to run";
+            assert pending.receiver().node().up() : "a ready step has survived the crash of its node";
+        }
+    }
+
     private void created(Pending pending) {
         if (history.createdInStep() == MAX_CREATED_PER_STEP) {
             UncontrolledBehavior endless = UncontrolledBehavior.endless(pending.text(), MAX_CREATED_PER_STEP);

@@ -68,6 +68,14 @@ public final class Timers {
         }
     }
 
+    void assertConsistent() {
+        assert byDueTime.isEmpty() || byDueTime.size() == size : "a timer's due time changed while it was armed";
+        for (int i = 0; i < size; i++) {
+            assert armed[i].index == i : "a timer has lost its place";
+            assert armed[i].owner().node().up() : "a timer has survived the crash of its node";
+        }
+    }
+
     /** Returns the timer that is due first (the one armed first if there are several), or null. */
     Timer earliest() {
         Timer earliest = null;

@@ -36,6 +36,8 @@ import java.util.stream.Collectors;
  */
 public final class Coordinator implements AutoCloseable {
     private static final long MILLISECOND = 1_000_000;
+    /** Assertions are on in most builds of users, so the engine checks its whole state only now and then. */
+    private static final int STEPS_PER_SELF_CHECK = 64;
     private static final VarHandle HEARTBEAT = heartbeatHandle();
 
     private final Target target;
@@ -140,6 +142,7 @@ public final class Coordinator implements AutoCloseable {
         private boolean next() {
             // If a handler waits, World.apply has not returned and has not ended the step.
             world.endStep();
+            assert steps % STEPS_PER_SELF_CHECK != 0 || world.assertConsistent();
             outcome = action == null ? null : checked();
             if (outcome == null) {
                 outcome = chosen();

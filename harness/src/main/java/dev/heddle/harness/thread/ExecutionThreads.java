@@ -163,6 +163,11 @@ public final class ExecutionThreads {
         ABORTING.addAndGet((active && aborted ? 1 : 0) - before);
     }
 
+    /** Returns true if the calling thread has the turn, or if no execution is running. */
+    public boolean isOwnedByCaller() {
+        return over || running == Thread.currentThread();
+    }
+
     /** Returns true if {@link #abort} was called. */
     public boolean isAborted() {
         return aborted;

@@ -127,6 +127,9 @@ public final class World {
 
     /** Performs an action and records it. */
     public void apply(Action action) {
+        assert threads().isOwnedByCaller() : "a thread has taken a step outside of its turn";
+        assert !(action instanceof Pending pending) || isPending(pending) : "the chosen step is not pending";
+        assert !(action instanceof Pending pending) || model().allows(pending) : "the chosen step is not due";
         history.performed(action, simulated() ? action instanceof Intervention : !fairEnd.begun());
         context.nextStep();
         log.nextStep();
@@ -135,6 +138,16 @@ public final class World {
         perform(action);
         deliveries.runAtOnce();
         endStep();
+    }
+
+    /**
+     * Asserts the invariants that hold between two steps, in time proportional to the size of the world. Returns true,
+     * so that an {@code assert} statement can make the call.
+     */
+    public boolean assertConsistent() {
+        assert upCount() == nodes().stream().filter(Node::up).count() : "the count of running nodes is wrong";
+        pendingEvents.assertConsistent();
+        return true;
     }
 
     /** Performs an action as a part of the current step. */

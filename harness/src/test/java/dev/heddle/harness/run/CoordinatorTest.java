@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fault.PartitionFault;
 import dev.heddle.harness.invariant.Cluster;
@@ -47,6 +49,19 @@ class CoordinatorTest {
         ToyTarget target = ToyTarget.of(3, Bug.NONE);
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), FIFO)) {
             assertEquals(new Outcome.Passed(), coordinator.run(1, script("boot n1\n"), StepListener.NONE));
+        }
+    }
+
+    /** This test also shows that the build runs with assertions on. */
+    @Test
+    void aStrategyThatChoosesAStepTwiceFailsAnAssertion() {
+        ToyTarget target = ToyTarget.of(3, Bug.NONE);
+        Strategy random = random(target, NetworkKind.FIFO, 1);
+        Action[] last = new Action[1];
+        Strategy repeating = world -> last[0] = last[0] instanceof Pending ? last[0] : random.choose(world);
+        try (Coordinator coordinator = new Coordinator(target, List.of(), FIFO)) {
+            assertEquals("the chosen step is not pending", assertThrows(AssertionError.class,
+                    () -> coordinator.run(1, repeating, StepListener.NONE)).getMessage());
         }
     }
 
