@@ -30,7 +30,10 @@ public final class FutureCalls {
 
     private FutureCalls() {}
 
-    /** Returns the first exception that a future has caught before any fault, unless the process may have seen it. */
+    /**
+     * Returns the first exception that a future has caught before any fault, unless the process may have seen it. On
+     * the machine of a client, only failed assertions count, but at any time.
+     */
     public static Optional<Throwable> lostIn(SimulatedProcess process) {
         return Optional.ofNullable(process.futures.read ? null : process.futures.first);
     }
@@ -49,7 +52,8 @@ public final class FutureCalls {
     @Intercept.BeforeBody(COMPLETABLE + ".encodeThrowable")
     public static void beforeFutureFails(Throwable thrown) {
         SimulatedProcess process = SimulatedProcess.current();
-        if (process != null && process.futures.first == null && process.jvm.port.faultFree()
+        if (process != null && process.futures.first == null
+                && (process.node().isClient() ? thrown instanceof AssertionError : process.jvm.port.faultFree())
                 && SimulatedJvm.withoutEffect(() -> isOfApplication(thrown, process))) {
             process.futures.first = thrown;
         }

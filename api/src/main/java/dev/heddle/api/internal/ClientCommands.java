@@ -145,7 +145,7 @@ public final class ClientCommands {
      */
     public Reply reply(Object answer, boolean error, Translation translation) {
         if (translation == null) {
-            boolean rejection = answer instanceof HttpAnswer http && HttpStatus.isRejection(http.status());
+            boolean rejection = answer instanceof HttpAnswer http && http.status() >= 300 && http.status() < 500;
             return new Reply(text(answer), KeptAnswer.of(answer, copies), error, rejection);
         }
         Object copy;

@@ -37,7 +37,7 @@ public abstract sealed class KeptAnswer {
      */
     public static Object in(Reply reply) {
         if (reply.value() instanceof SessionEnd end) {
-            return end.thrown() != null ? end.thrown() : in(end.last());
+            return end.thrown() != null ? end.thrown() : in(end.result());
         }
         KeptAnswer kept = (KeptAnswer) reply.value();
         // An error with an exception cannot be copied. A property treats the original as an answer of an unknown class.
@@ -46,8 +46,8 @@ public abstract sealed class KeptAnswer {
 
     /** Returns true if the reply is the exception of a session or of one of its calls, or a session without calls. */
     public static boolean isAbsent(Reply reply) {
-        return reply.value() instanceof SessionEnd end ? end.thrown() != null || end.last() == null
-                || isAbsent(end.last()) : reply.value() instanceof Throwable;
+        return reply.value() instanceof SessionEnd end ? end.thrown() != null || end.result() == null
+                || isAbsent(end.result()) : reply.value() instanceof Throwable;
     }
 
     /** Returns true if the answer has a type, or another version of that type. */
@@ -95,6 +95,7 @@ public abstract sealed class KeptAnswer {
                     && Objects.equals(original, own.original);
         }
 
+        /** Returns a constant, because the text of a {@link Reply} already spreads the hashes. */
         @Override
         public int hashCode() {
             return 0;

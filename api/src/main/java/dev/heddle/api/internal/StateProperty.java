@@ -59,7 +59,7 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
                 boolean ofData = unread instanceof ReadStates.NodeDownException down && down.isOfData();
                 blockedSteps = states.metHandler || ofData ? blockedSteps + 1 : 0;
                 if (ofData && blockedSteps == 1) {
-                    cluster.remark(new Remark(Remark.Topic.UNREAD, id,
+                    cluster.remark(new Remark(Remark.Topic.OBSTACLE, id,
                             unread.getMessage() + "; correct the query, or the application"));
                 }
                 return null;

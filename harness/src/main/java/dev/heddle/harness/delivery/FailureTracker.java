@@ -84,9 +84,10 @@ public final class FailureTracker {
         return faultFree;
     }
 
-    /** Returns the time of the last fault in simulated time, or the end of the last pause; 0 if there was none. */
+    /** Returns the time of the last fault in simulated time, or the end of a pause or a DNS failure; else 0. */
     public long lastFaultNanos() {
-        return nodes.all().stream().mapToLong(node -> node.pausedUntilNanos).reduce(lastFaultNanos, Math::max);
+        return nodes.all().stream().mapToLong(node -> Math.max(node.pausedUntilNanos, node.host().dnsFailsUntilNanos()))
+                .reduce(lastFaultNanos, Math::max);
     }
 
     /** Returns the first uncaught exception of this step, or null. */

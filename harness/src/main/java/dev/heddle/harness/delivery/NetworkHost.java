@@ -22,7 +22,7 @@ public final class NetworkHost {
     private boolean lostContact;
     private boolean madeContact;
     private long connects;
-    private long exchanges;
+    private long peerContacts;
 
     NetworkHost() {}
 
@@ -95,6 +95,11 @@ public final class NetworkHost {
         return failure;
     }
 
+    /** Returns the virtual time at which the last failure of DNS that a lookup has met ends, or 0. */
+    long dnsFailsUntilNanos() {
+        return dnsFailure == null || dnsSinceNanos < 0 ? 0 : dnsSinceNanos + dnsNanos;
+    }
+
     public boolean hasLookedUp() {
         return lookedUp;
     }
@@ -105,19 +110,19 @@ public final class NetworkHost {
         connects++;
     }
 
-    /** Returns a counter that grows with each attempt to connect. */
+    /** Returns a counter that grows each time that the host {@linkplain #makeContact makes contact}. */
     public long connects() {
         return connects;
     }
 
-    /** Records that a peer has accepted a connection or sent bytes, or that the host has sent a datagram. */
+    /** Records that a peer has accepted a connection or sent bytes, or that the host has sent a datagram to a node. */
     public void reachPeer() {
-        exchanges++;
+        peerContacts++;
     }
 
     /** Returns a counter that grows each time that the host {@linkplain #reachPeer reaches a peer}. */
-    public long exchanges() {
-        return exchanges;
+    public long peerContacts() {
+        return peerContacts;
     }
 
     /** Records that a fault has broken or stalled one of the host's connections. */

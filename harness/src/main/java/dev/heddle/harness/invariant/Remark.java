@@ -22,7 +22,9 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         /** The id of an invariant whose check reached a limit before it had a result. */
         UNDECIDED,
         /** A clause that says why the property that is the subject was not decided, and what to do. */
-        UNREAD,
+        OBSTACLE,
+        /** The sentence that refuses a pass if at least half of the executions have left this work unfinished. */
+        UNFINISHED,
         /** No text. The subject is a process that came up, or did its work without an error. */
         CAME_UP,
         /** A clause that says why the process that is the subject did not come up, and what to do. */
@@ -43,7 +45,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         SUBSTITUTED,
         /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
         SERVER,
-        /** The sentence that refuses a pass, unless some execution of the search has {@link #MET} its subject. */
+        /** The sentence that refuses a pass, unless some execution has {@link #MET} its subject, if it has one. */
         REQUIRED,
         /** No text. The subject is that of a {@link #REQUIRED} remark. */
         MET,

@@ -13,6 +13,7 @@ class NetworkHostTest {
         host.breakDns(DnsFailure.TIMEOUT, 10);
         assertEquals(DnsFailure.TIMEOUT, host.looksUp(1_000));
         assertEquals(DnsFailure.TIMEOUT, host.looksUp(1_009));
+        assertEquals(1_010, host.dnsFailsUntilNanos());
         assertNull(host.looksUp(1_010));
     }
 }

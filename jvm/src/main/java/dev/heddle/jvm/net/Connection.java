@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * One end of a TCP connection. Bytes arrive in order, or the connection is reset, or its {@link NetworkPath} falls silent.
+ * One end of a TCP connection. Bytes arrive in order, or the connection is reset, or its {@link NetworkPath} falls
+ * silent.
  *
  * <p>Between two nodes, each write is a message of the engine. Within a node, bytes arrive at once, as on a loopback
  * interface. They also arrive at once if one end is {@linkplain #isExternal external}, because the scenario's

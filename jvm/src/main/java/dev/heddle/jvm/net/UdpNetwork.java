@@ -57,7 +57,9 @@ final class UdpNetwork {
         Datagram datagram = new Datagram(new InetSocketAddress(sourceAddress(from, to), socket.bound.getPort()), data);
         Runnable arrives = () -> socketAt(node, to.getPort()).ifPresent(receiver -> receiver.add(datagram));
         port.remark(Protocol.UDP.remark());
-        from.host().reachPeer();
+        if (node != null && node != from) {
+            from.host().reachPeer();
+        }
         if (node == null && to.getPort() == NameServer.PORT) {
             new NameServer(port, hosts, from).answer(data, reply -> socket.add(new Datagram(to, reply)));
         } else if (node == null) {

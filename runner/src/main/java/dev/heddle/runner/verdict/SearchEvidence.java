@@ -41,7 +41,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         }
         return Stream.<Supplier<Optional<String>>>of(this::lostExecutions, this::notStarted, this::notUp,
                 this::heldBack, this::notReady, this::unmetRequirement, this::onlyErrors, this::nothingToCheck,
-                this::ignoredCommands, this::undecidedProperty)
+                this::ignoredCommands, this::undecidedProperty, this::unfinishedWork)
                 .flatMap(requirement -> requirement.get().stream()).findFirst();
     }
 
@@ -83,6 +83,12 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         return extent().remarks().keySet().stream().filter(remark -> remark.topic() == Topic.REQUIRED)
                 .filter(remark -> extent().count(new Remark(Topic.MET, remark.subject(), "")) == 0)
                 .map(Remark::text).findFirst();
+    }
+
+    private Optional<String> unfinishedWork() {
+        return extent().remarks().keySet().stream()
+                .filter(remark -> remark.topic() == Topic.UNFINISHED && isAtLeastHalf(extent().count(remark)))
+                .map(remark -> "in " + share(extent().count(remark)) + ", " + remark.text()).findFirst();
     }
 
     private Optional<String> onlyErrors() {
@@ -142,7 +148,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     /** Returns the reason why a property was left undecided, and the remedy. */
     private String obstacle(Invariant property) {
-        return remarksOn(property, Topic.UNREAD).findFirst().orElse(property.appliesToEachExecution()
+        return remarksOn(property, Topic.OBSTACLE).findFirst().orElse(property.appliesToEachExecution()
                 ? "an actor that it reads was in a handler most of the time; end that wait"
                 : "they reached a limit; " + AT_LIMIT);
     }

@@ -2,7 +2,6 @@ package dev.heddle.system.client;
 
 import dev.heddle.api.HttpSession;
 import dev.heddle.api.Session;
-import dev.heddle.api.internal.HttpStatus;
 import dev.heddle.api.internal.RandomDraws;
 import dev.heddle.api.internal.SessionEnd;
 import dev.heddle.harness.delivery.Node;
@@ -21,7 +20,9 @@ import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -38,10 +39,10 @@ final class RunningSession implements Session {
     /** The number of loops that the same code has begun. */
     private int loops;
     private final long connectsBefore;
-    private final long exchangesBefore;
+    private final long contactsBefore;
     private Reply last;
-    /** The last answer with an HTTP status from 500 on, or null. */
-    private Reply serverError;
+    /** The requests whose latest answer has an HTTP status from 500 on, with that answer. */
+    private final Map<String, Reply> serverErrors = new LinkedHashMap<>();
 
     /** A call that may throw one kind of checked exception. */
     interface Call<T, E extends Exception> {
@@ -56,21 +57,21 @@ final class RunningSession implements Session {
         seed = plan.seed();
         rng = new Rng(seed);
         connectsBefore = machine.host().connects();
-        exchangesBefore = machine.host().exchanges();
+        contactsBefore = machine.host().peerContacts();
     }
 
-    /** Returns the result as {@link SessionEnd#last} defines it. */
+    /** Returns the result as {@link SessionEnd#result} defines it. */
     Reply result() {
         if (last == null && machine.host().connects() > connectsBefore && !hasReachedPeer()) {
             ConnectException refusal = new ConnectException("no server has accepted a connection");
             return new Reply(refusal.getMessage(), refusal, true, false);
         }
-        return serverError != null ? serverError : last;
+        return serverErrors.values().stream().findFirst().orElse(last);
     }
 
     /** Returns true if the client's machine has reached a peer during this session, perhaps for another session. */
     boolean hasReachedPeer() {
-        return machine.host().exchanges() > exchangesBefore;
+        return machine.host().peerContacts() > contactsBefore;
     }
 
     @Override
@@ -155,6 +156,9 @@ final class RunningSession implements Session {
         StepNotes.note(Note.Kind.EVENT, () -> "calls " + Excerpt.ofValue(text));
         return run(code, result -> {
             last = result;
+            if (!(result.value() instanceof Exception)) {
+                serverErrors.compute(text, (same, earlier) -> result.error() ? result : null);
+            }
             all.port.returned(operation, name, machine, result);
             StepNotes.note(Note.Kind.EVENT, () -> "gets " + Excerpt.ofValue(result.text()));
         });
@@ -170,10 +174,9 @@ final class RunningSession implements Session {
             T result = code.run();
             int status = HttpStatus.of(result);
             Reply kept = all.commands.reply(result == null ? "null" : result, false, null);
-            Reply reply = new Reply(kept.text(), kept.value(), status >= HttpURLConnection.HTTP_INTERNAL_ERROR,
-                    HttpStatus.isRejection(status));
-            serverError = reply.error() ? reply : serverError;
-            ended.accept(reply);
+            // Unlike a command, a session can expect a redirect.
+            ended.accept(new Reply(kept.text(), kept.value(), status >= HttpURLConnection.HTTP_INTERNAL_ERROR,
+                    status / 100 == 4));
             return result;
         } catch (Exception e) {
             String text = StableText.of(e.getClass().getSimpleName() + ": " + e.getMessage());

@@ -23,7 +23,10 @@ import dev.heddle.jvm.FutureCalls;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -35,6 +38,8 @@ public final class Sessions {
     final ClientCommands commands;
     final EntryPoints application;
     final Port port;
+    /** The ports that were open when some session began. */
+    private final Set<InetSocketAddress> everOpen = new HashSet<>();
     private int started;
 
     public Sessions(ClientCommands commands, EntryPoints application, Port port) {
@@ -52,6 +57,7 @@ public final class Sessions {
                     () -> machine.run(command.to(), () -> start(command, client))));
             return;
         }
+        everOpen.addAll(application.open());
         SessionCalls.Query query =
                 commands.calls().get(command.text()) instanceof SessionCalls.Query known ? known : null;
         SessionPlan plan = query != null ? new SessionPlan(0, List.of()) : SessionPlan.parse(command.text())
@@ -80,8 +86,8 @@ public final class Sessions {
         String name = client.node().name();
         port.remark(new Remark(Remark.Topic.REQUIRED, name, "no session of the client " + name + " reached a server and"
                 + " ran to its end; see where it waits or connects, or run more executions"));
-        FutureCalls.lostIn(client).filter(AssertionError.class::isInstance)
-                .ifPresent(thrown -> port.remark(new Remark(Remark.Topic.REQUIRED, "the futures of " + name,
+        FutureCalls.lostIn(client)
+                .ifPresent(thrown -> port.remark(new Remark(Remark.Topic.REQUIRED,
                         "an assertion of the client " + name + " failed in a future that nobody read, at "
                                 + describe(thrown, client).place() + "; wait for that future")));
     }
@@ -119,7 +125,9 @@ public final class Sessions {
         TestFailure failure = describe(thrown, SimulatedProcess.current());
         port.log().notes().addLazily(() -> new Note(Note.Kind.LOSS,
                 "ends with " + failure.type(), "", new Note.Site(failure.place(), "")));
-        if (CauseChain.anyMatch(thrown, ConnectException.class::isInstance) && application.mayOpenMorePorts()) {
+        if (CauseChain.anyMatch(thrown, ConnectException.class::isInstance) && application.mayOpenMorePorts()
+                && application.open().containsAll(everOpen)) {
+            port.remark(new Remark(Remark.Topic.SOUGHT, "the rest of the sessions that began before a port was open"));
             return null;
         } else if (!port.faultFree() && !CauseChain.anyMatch(thrown, Error.class::isInstance)) {
             port.remark(new Remark(Remark.Topic.SOUGHT, "the rest of the sessions that threw after a fault"));

@@ -117,6 +117,19 @@ final class Shoppers {
         }).client("shopper", session -> session.http("http://n1:8080").get("/200").expect(200));
     }
 
+    Scenario closesItsPortEarly() {
+        return Scenario.processes(1, () -> {
+            try (ServerSocket server = new ServerSocket(8080)) {
+                server.accept().close();
+            }
+            Thread.sleep(Long.MAX_VALUE);
+        }).client("shopper", session -> new Socket("n1", 8080).close()).runsFor(Duration.ofSeconds(20));
+    }
+
+    Scenario expectsARedirect() {
+        return with(session -> session.http().get("/302").expect(302));
+    }
+
     Scenario hasAModelOfStrings() {
         return with(session -> session.call("status", () -> "" + fetch(200).statusCode())).check(
                 linearizable("200", (state, call, answer) -> answer == null || answer.equals(state) ? state : null));

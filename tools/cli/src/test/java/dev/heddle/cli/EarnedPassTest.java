@@ -122,6 +122,8 @@ class EarnedPassTest {
             oneOfTwoHangs         |  2 | no session of the client payer reached a server and ran to its end
             mostSessionsHang      |  2 | most sessions of shopper did not end
             assertsInAFuture      |  2 | failed in a future that nobody read, at Shoppers.java
+            closesItsPortEarly    | 10 | threw ConnectException
+            expectsARedirect      |  0 | no violation
             thinksForLong         |  0 | no violation
             waitsForTheSecondPort |  0 | no violation
             hasAModelOfStrings    |  0 | no violation
@@ -163,6 +165,23 @@ class EarnedPassTest {
 
         assertEquals(ExitCode.USAGE, run.exit(), run::toString);
         assertTrue(run.out().contains("app did not come up"), run::toString);
+    }
+
+    @Test
+    void aScheduleMayEndWithinASession() throws IOException {
+        Path schedule = Files.writeString(out.resolve("short.schedule"), """
+                heddle-schedule 2
+                target: dev.heddle.cases.Shoppers#thinksForLong
+                nodes: 2
+                network: fifo
+                seed: 1
+                timing: simulated
+
+                at 1s command c1 -> shopper session-seed 1 steps 1
+                at 5s end
+                """);
+        CliRun run = CliRun.withTestClasses("replay", schedule.toString());
+        assertEquals(ExitCode.OK, run.exit(), run::toString);
     }
 
     @Test
