@@ -41,17 +41,15 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     /**
      * The options of a run.
      *
-     * @param coverage true to count what happens in all executions
      * @param minimizing the limits of minimizing each find, or null to keep finds as they are
      * @param distribution divides the campaign among processes
      * @param accepted the causes of the finds that are only counted
      */
     public record Plan(
-            CampaignOptions campaign, boolean coverage, MinimizerOptions minimizing, Distribution distribution,
-            Set<String> accepted) {
+            CampaignOptions campaign, MinimizerOptions minimizing, Distribution distribution, Set<String> accepted) {
         /** @param minimizeNanos the time limit for minimizing each find, or 0 to keep finds as they are */
-        public Plan(CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution) {
-            this(campaign, coverage, minimizeNanos == 0 ? null
+        public Plan(CampaignOptions campaign, long minimizeNanos, Distribution distribution) {
+            this(campaign, minimizeNanos == 0 ? null
                     : new MinimizerOptions(campaign.jobs(), MinimizerOptions.QUICK_REPLAYS, minimizeNanos),
                     distribution, Set.of());
         }
@@ -63,9 +61,6 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         CampaignOptions options = plan.campaign();
         Campaign campaign = new Campaign(target::forWorker, options, plan.distribution().queue(options))
                 .accepting(plan.accepted());
-        if (plan.coverage()) {
-            campaign.covering();
-        }
         context.control().onStop(campaign::stop);
         CampaignObserver observer = new CampaignObserver(campaign);
         context.listener().debug("a campaign with strategy " + options.strategy().id() + ", "
@@ -212,14 +207,14 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         private void sampleBranches() {
             int branches = code.map(CodeUnderTest::branches).orElse(0);
             if (growth.isEmpty() || branches > growth.get(growth.lastKey())) {
-                growth.put(Math.max(1, campaign.counts().executions()), branches);
+                growth.put(Math.max(1, campaign.tally().executions()), branches);
             }
         }
 
         /** Returns the code that has run. Must be called before any find is replayed. */
         ReachedCode reached() {
             sampleBranches();
-            growth.put(Math.max(1, campaign.counts().executions()), growth.get(growth.lastKey()));
+            growth.put(Math.max(1, campaign.tally().executions()), growth.get(growth.lastKey()));
             return code.map(own -> new ReachedCode(own.sources(), growth, own.executionData(), own.remarks()))
                     .orElse(ReachedCode.NONE);
         }
@@ -241,7 +236,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 }
             }
             sampleBranches();
-            Tally counts = campaign.counts();
+            Tally counts = campaign.tally();
             List<String> lines = new ArrayList<>(plan.distribution().processes(counts));
             lines.add(String.format(
                     Locale.ROOT, "%s, %.0f s", Quantity.of(counts.executions(), "execution"), nanos() / 1e9));

@@ -67,12 +67,6 @@ public record ActorView(Object actor, Object state, int starts) implements NodeV
         }
     }
 
-    /** Returns null if the state is the whole actor, whose fields are too slow to read after every step. */
-    @Override
-    public String mode() {
-        return state == actor ? null : NodeView.super.mode();
-    }
-
     /** Returns a node's state as the end of a sentence about the node. */
     static String describe(NodeView view, Function<Object, String> text) {
         if (view instanceof ActorView actor && !actor.hasFields()) {

@@ -1,2 +1,2 @@
-/** Coverage: counts the events of a campaign, and names combinations that never occurred. */
+/** The limits of a passing search: the code that it reached, its caveats, and possible leaks. */
 package dev.heddle.harness.coverage;

@@ -36,7 +36,6 @@ public final class Campaign {
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final LongSupplier clock;
     private final Function<Thread, ThreadSample> sampler;
-    private boolean covering;
     private Set<String> accepted = Set.of();
     private long startNanos;
     private volatile boolean stopped;
@@ -70,12 +69,6 @@ public final class Campaign {
         this.sampler = sampler;
     }
 
-    /** Enables coverage counts, which slow the campaign down. Call it before {@link #run}. */
-    public Campaign covering() {
-        covering = true;
-        return this;
-    }
-
     /**
      * Only counts the violations with these {@linkplain Find#cause causes}, so that the search goes on. Call it before
      * {@link #run}.
@@ -83,10 +76,6 @@ public final class Campaign {
     public Campaign accepting(Set<String> causes) {
         accepted = Set.copyOf(causes);
         return this;
-    }
-
-    boolean isCovering() {
-        return covering;
     }
 
     /** Runs the campaign and blocks until it has ended. Rethrows unexpected exceptions of workers. */
@@ -127,12 +116,7 @@ public final class Campaign {
         }
     }
 
-    /** Returns the running totals of all workers, without coverage. */
-    public Tally counts() {
-        return workers.stream().map(Worker::counts).reduce(Tally.NONE, Tally::plus).lasting(nanos());
-    }
-
-    /** Returns all counts. Call it after the campaign has ended. */
+    /** Returns the running totals of all workers. */
     public Tally tally() {
         return workers.stream().map(Worker::tally).reduce(Tally.NONE, Tally::plus).lasting(nanos());
     }

@@ -1,7 +1,5 @@
 package dev.heddle.harness.fuzz;
 
-import dev.heddle.harness.coverage.Coverage;
-
 /**
  * Counts of the executions of a campaign or of a part of it.
  *
@@ -10,33 +8,20 @@ import dev.heddle.harness.coverage.Coverage;
  * @param commands the number of clients' commands in these executions
  * @param answers the number of answers to clients in these executions
  * @param extent the virtual time of these executions, and the reasons why they ended
- * @param coverage the events of these executions, or null if they were not counted
  * @param nanos the duration of the search; that of the longest part if several parts ran at the same time
  */
-public record Tally(
-        long executions, long deliveries, long commands, long answers, Extent extent, Coverage coverage, long nanos) {
+public record Tally(long executions, long deliveries, long commands, long answers, Extent extent, long nanos) {
     /** An empty tally. */
-    public static final Tally NONE = new Tally(0, 0, 0, 0, Extent.NONE, null, 0);
+    public static final Tally NONE = new Tally(0, 0, 0, 0, Extent.NONE, 0);
 
     /** Returns the sum of both tallies. */
     public Tally plus(Tally other) {
         return new Tally(
                 executions + other.executions, deliveries + other.deliveries, commands + other.commands,
-                answers + other.answers, extent.plus(other.extent), sum(coverage, other.coverage),
-                Math.max(nanos, other.nanos));
+                answers + other.answers, extent.plus(other.extent), Math.max(nanos, other.nanos));
     }
 
     Tally lasting(long duration) {
-        return new Tally(executions, deliveries, commands, answers, extent, coverage, duration);
-    }
-
-    private static Coverage sum(Coverage one, Coverage other) {
-        if (one == null || other == null) {
-            return one == null ? other : one;
-        }
-        Coverage both = new Coverage();
-        both.add(one);
-        both.add(other);
-        return both;
+        return new Tally(executions, deliveries, commands, answers, extent, duration);
     }
 }

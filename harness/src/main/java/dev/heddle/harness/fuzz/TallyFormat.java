@@ -1,6 +1,5 @@
 package dev.heddle.harness.fuzz;
 
-import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.coverage.Leaks;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
@@ -34,10 +33,6 @@ public final class TallyFormat {
         extent.leaks().most().forEach(
                 (what, counts) -> counts.forEach((commands, count) -> lines.add(line("left", what, commands, count))));
         extent.causes().forEach((cause, count) -> lines.add(line("cause", cause, count)));
-        if (tally.coverage() != null) {
-            lines.add(line("covered"));
-            tally.coverage().rows().forEach(row -> lines.add(line("coverage", row.toArray())));
-        }
         return lines;
     }
 
@@ -57,7 +52,6 @@ public final class TallyFormat {
         SortedMap<String, Long> causes = new TreeMap<>();
         SortedMap<Remark, Long> remarks = new TreeMap<>();
         Leaks leaks = Leaks.NONE;
-        Coverage coverage = null;
         for (String line : lines) {
             String[] parts = line.split("\t", -1);
             switch (parts[0]) {
@@ -71,8 +65,6 @@ public final class TallyFormat {
                 case "left" ->
                     leaks = leaks.plus(Leaks.of(parts[1], Integer.parseInt(parts[2]), Integer.parseInt(parts[3])));
                 case "cause" -> causes.put(parts[1], Long.parseLong(parts[2]));
-                case "covered" -> coverage = new Coverage();
-                case "coverage" -> coverage.addRow(Arrays.asList(parts).subList(1, parts.length));
                 default -> {}
             }
         }
@@ -80,6 +72,6 @@ public final class TallyFormat {
         Extent extent =
                 new Extent(millis[0], millis[1], millis[2], ends, number.apply("with-faults"), remarks, leaks, causes);
         return new Tally(number.apply("executions"), number.apply("deliveries"), number.apply("commands"),
-                number.apply("answers"), extent, coverage, number.apply("nanos"));
+                number.apply("answers"), extent, number.apply("nanos"));
     }
 }

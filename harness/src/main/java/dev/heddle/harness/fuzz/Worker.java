@@ -1,6 +1,5 @@
 package dev.heddle.harness.fuzz;
 
-import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
@@ -22,7 +21,6 @@ final class Worker extends Thread {
     /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
     private final Watchdog watchdog;
-    private final Coverage coverage = new Coverage();
     private final Heartbeat heartbeat = new Heartbeat();
     private volatile Coordinator coordinator;
     private volatile boolean abandoned;
@@ -84,11 +82,7 @@ final class Worker extends Thread {
 
     private Outcome run(NumberedExecution execution) {
         try {
-            if (!campaign.isCovering()) {
-                return execution.run(coordinator, options.strategy(), settings, StepListener.NONE);
-            }
-            coverage.begin(coordinator.world(), execution.number());
-            return execution.run(coordinator, options.strategy(), settings, coverage::stepped);
+            return execution.run(coordinator, options.strategy(), settings, StepListener.NONE);
         } catch (HookError error) {
             return new Outcome.Faulty(error);
         }
@@ -141,13 +135,8 @@ final class Worker extends Thread {
         return watchdog.check();
     }
 
-    /** Returns the running totals, without coverage. */
-    Tally counts() {
-        return new Tally(executions, deliveries, commands, answers, extent, null, 0);
-    }
-
-    /** Returns all counts. Call it after the campaign has ended. */
+    /** Returns the running totals. Any thread may call this method. */
     Tally tally() {
-        return new Tally(executions, deliveries, commands, answers, extent, campaign.isCovering() ? coverage : null, 0);
+        return new Tally(executions, deliveries, commands, answers, extent, 0);
     }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.schedule.ObjectText;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -12,20 +11,6 @@ import java.util.function.BiConsumer;
 public interface NodeView {
     /** Passes the name and value of each field, always in the same order. Values are read immediately. */
     void fields(BiConsumer<String, Object> field);
-
-    /**
-     * Returns the mode of the node for coverage counts, one of a few words such as {@code Candidate}, or null. By
-     * default the first field with an enum value.
-     */
-    default String mode() {
-        String[] first = {null};
-        fields((name, value) -> {
-            if (first[0] == null && value instanceof Enum<?>) {
-                first[0] = ObjectText.of(value);
-            }
-        });
-        return first[0];
-    }
 
     /**
      * Describes a change of a field for stories, as a clause without its subject.

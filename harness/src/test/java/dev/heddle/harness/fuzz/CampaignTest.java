@@ -60,20 +60,12 @@ class CampaignTest {
 
     @ParameterizedTest
     @MethodSource("strategies")
-    void coverageIsTheSameWithAnyNumberOfJobs(StrategyFactory strategy) {
+    void countsAreTheSameWithAnyNumberOfJobs(StrategyFactory strategy) {
         CampaignSetup setup = CampaignSetup.of(Bug.VOTES_TWICE, 700).strategy(strategy).goingOn();
-        Campaign one = setup.campaign().covering();
-        CampaignResult result = one.run(NO_TICK);
-        assertEquals(700, result.tally().executions());
-        assertTrue(one.tally().coverage().growth().at(700).combinations() > 0);
+        Tally one = setup.run().tally();
+        assertEquals(700, one.executions());
         for (int jobs : new int[] {2, 3}) {
-            Campaign several = setup.jobs(jobs).campaign().covering();
-            assertEquals(result.tally().deliveries(), several.run(NO_TICK).tally().deliveries());
-            for (long executions : new long[] {1, 10, 100, 700}) {
-                assertEquals(
-                        one.tally().coverage().growth().at(executions),
-                        several.tally().coverage().growth().at(executions));
-            }
+            assertEquals(one.deliveries(), setup.jobs(jobs).run().tally().deliveries());
         }
     }
 

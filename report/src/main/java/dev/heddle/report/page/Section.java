@@ -4,7 +4,7 @@ import java.util.List;
 
 /** A part of a campaign's page, below the violations. */
 public sealed interface Section
-        permits Section.Table, Section.Lines, Section.Notes, GrowthChart, UnreachedCode, SourceListing {
+        permits Section.Table, Section.Notes, GrowthChart, UnreachedCode, SourceListing {
     String title();
 
     /** Returns the contents below the title as HTML. */
@@ -42,19 +42,6 @@ public sealed interface Section
 
     /** Lines of text that are always shown. */
     record Notes(String title, List<String> lines) implements Section {
-
-        @Override
-        public String body() {
-            return new Lines(title, lines).body();
-        }
-    }
-
-    /** Lines of text that can be unfolded. */
-    record Lines(String title, List<String> lines) implements Section {
-        @Override
-        public String html() {
-            return folded();
-        }
 
         @Override
         public String body() {

@@ -9,13 +9,14 @@ import dev.heddle.report.page.CampaignPage.Figure;
 import dev.heddle.report.page.CampaignPage.Form;
 import dev.heddle.report.page.CampaignPage.Kind;
 import dev.heddle.report.page.GrowthChart;
-import dev.heddle.report.page.GrowthChart.Curve;
-import dev.heddle.report.page.GrowthChart.Point;
 import dev.heddle.report.page.Section;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,18 +28,19 @@ class CampaignInChromium extends Browsing {
     private Path folder;
 
     private Page campaign() throws IOException {
-        GrowthChart chart = new GrowthChart("Coverage " + HOSTILE, 1000, List.of(
-                new Curve("states", List.of(new Point(1, 5), new Point(10, 50), new Point(1000, 100))),
-                new Curve("kinds", List.of(new Point(1, 4), new Point(1000, 4))),
-                new Curve("nothing", List.of(new Point(1, 0), new Point(1000, 0)))));
+        List<Section> sections = new ArrayList<>(List.of(
+                new GrowthChart("Coverage " + HOSTILE, "states", new TreeMap<>(Map.of(1L, 5, 10L, 50, 1000L, 100))),
+                new GrowthChart("Constant", "kinds", new TreeMap<>(Map.of(1L, 4, 1000L, 4))),
+                new GrowthChart("Empty", "nothing", new TreeMap<>(Map.of(1L, 0, 1000L, 0)))));
         Section table = new Section.Table("Messages " + HOSTILE,
                 List.of("kind", "Leader", "Follower", "Candidate", "a mode with a very long name"),
                 List.of(List.of("RequestVote", "1,024", "", "77", "1,000,000,000"), List.of(HOSTILE, "", "", "", "1")));
+        sections.addAll(List.of(table, new Section.Notes("Not covered", List.of("this", HOSTILE))));
         String page = new CampaignPage("raft", List.of(new Figure("1,000", "executions")),
                 List.of(new Kind("election-safety", "n1 and n2", 12, "report.html",
                         List.of(new Form("found", "20 deliveries", "found.schedule"),
                                 new Form("other violation, log-matching", "1 delivery", "other.schedule")))),
-                List.of(chart, table, new Section.Lines("2 things never happened", List.of("this", HOSTILE)))).html();
+                sections).html();
         return opened(1400, 900, Files.writeString(folder.resolve("campaign.html"), page));
     }
 
@@ -55,15 +57,12 @@ class CampaignInChromium extends Browsing {
         Page page = campaign();
         assertEquals("One kind of violation", page.text("h1"));
         assertEquals(3, page.count("svg.growth .curve"));
-        assertEquals("states: 100", page.text(".legend li"));
+        assertEquals("states: 100", page.text("section.card p.quiet"));
         assertEquals(4, page.count("td.never"));
         assertEquals("never", page.text("td.never"));
         assertEquals(HOSTILE, page.text("tbody tr:nth-of-type(2) th"));
         assertEquals(0, page.count("img"));
-        assertTrue(page.evaluate("document.querySelector('details ul').checkVisibility()").value().equals(false));
-        page.click("summary");
-        assertTrue(page.evaluate("document.querySelector('details ul').checkVisibility()").value().equals(true));
-        assertEquals(HOSTILE, page.text("details li:nth-of-type(2)"));
+        assertEquals(HOSTILE, page.text("section.card li:nth-of-type(2)"));
     }
 
     /** A growing curve is scaled to end at the top right. A curve that never grows stays on the x axis. */
@@ -84,7 +83,6 @@ class CampaignInChromium extends Browsing {
     @Test
     void bothThemesAreReadableAndEveryWidthFits() throws IOException {
         Page page = campaign();
-        page.click("summary");
         assertEquals(List.of(), page.unreadable());
         page.screenshot(SCREENSHOTS.resolve("campaign-light.png"));
         page.prefer("dark");

@@ -46,11 +46,9 @@ class RaftInChromium extends Browsing {
     void theCampaignPageShowsItsCoverage() throws IOException {
         Page page = opened(1400, 900, written("raft-raft-46-1/campaign.html"));
         List<String> titles = page.texts("h2");
-        assertTrue(titles.containsAll(List.of("Coverage growth", "Changes of mode")),
-                titles::toString);
+        assertTrue(titles.containsAll(List.of("Properties", "Faults")), titles::toString);
         List<String> rows = page.texts("tbody th");
-        assertTrue(rows.containsAll(List.of("RequestVote", "ElectionTimeout", "Leader", "300")), rows::toString);
-        assertTrue(page.count("td.never") > 0, "a leader never becomes a candidate at once");
+        assertTrue(rows.containsAll(List.of("election-safety", "crash")), rows::toString);
         assertEquals(List.of(), page.unreadable());
         assertTrue(page.overflow() <= 0);
         page.screenshot(SCREENSHOTS.resolve("raft-campaign.png"));

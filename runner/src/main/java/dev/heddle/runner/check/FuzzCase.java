@@ -29,7 +29,7 @@ record FuzzCase(CheckSettings check, ScenarioName scenario, LoadedScenario loade
         CampaignOptions options = check.campaign(target);
         RunContext context = new RunContext(log, RunControl.NONE, new FreshLoaderVerifier(loaded, test));
         RunFiles files = RunFiles.in(folder(), options.header(), log::note);
-        FuzzRun.Plan plan = new FuzzRun.Plan(options, false, check.minimizeNanos(), Distribution.NONE);
+        FuzzRun.Plan plan = new FuzzRun.Plan(options, check.minimizeNanos(), Distribution.NONE);
         FuzzResult result = new FuzzRun(context, target, files, plan).run();
         CaseResult judged = new SearchJudge(check.corpus(), false, test::replay)
                 .judge(result, target, new CampaignFile(result).saveIn(files));

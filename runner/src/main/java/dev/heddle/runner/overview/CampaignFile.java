@@ -84,7 +84,6 @@ public record CampaignFile(FuzzResult result) {
         if (!sources.isEmpty() && tally.executions() > 0) {
             sections.add(growth());
         }
-        sections.addAll(tally.coverage() == null ? List.of() : CoverageReport.of(result).sections());
         sources.forEach(file -> sections.add(new SourceListing(file)));
         return sections;
     }
@@ -102,10 +101,7 @@ public record CampaignFile(FuzzResult result) {
         String title = 2 * last > executions
                 ? "Late executions may still have reached new code: search for longer"
                 : "No new code was reached after execution " + Quantity.of(last) + " of " + Quantity.of(executions);
-        return new GrowthChart(title, executions,
-                List.of(new GrowthChart.Curve("share of all branches that this search reached",
-                        growth.entrySet().stream()
-                                .map(point -> new GrowthChart.Point(point.getKey(), point.getValue())).toList())));
+        return new GrowthChart(title, "share of all branches that this search reached", growth);
     }
 
     private List<Figure> figures() {

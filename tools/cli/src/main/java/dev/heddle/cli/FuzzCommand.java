@@ -78,11 +78,6 @@ final class FuzzCommand extends Subcommand {
     @Mixin
     private DistributionOptions distribution;
 
-    @Option(
-            names = "--coverage",
-            description = "Count the events of all executions, and list those that never happened.")
-    private boolean coverage;
-
     @Option(names = "--no-minimize", description = "Do not minimize finds.")
     private boolean noMinimize;
 
@@ -128,7 +123,7 @@ final class FuzzCommand extends Subcommand {
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
             configuration.notCovered().forEach(gap -> output().remark("not covered: " + gap));
             FuzzRun.Plan plan =
-                    new FuzzRun.Plan(options, coverage, minimizes() ? limits : null, processes, accepted());
+                    new FuzzRun.Plan(options, minimizes() ? limits : null, processes, accepted());
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = new RunContext(listener, environment().control(), verifier());
             FuzzResult result = new FuzzRun(context, resolved, files, plan).run();

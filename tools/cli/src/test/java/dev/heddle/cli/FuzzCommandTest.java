@@ -64,27 +64,6 @@ class FuzzCommandTest {
     }
 
     @Test
-    void coverageIsCountedOnRequest() {
-        CliRun run = fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage");
-        assertTrue(run.out().contains("\ncoverage: "), run.out());
-        Map<?, ?> json =
-                fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage", "--json", "--jobs", "3")
-                        .json();
-        Map<?, ?> coverage = (Map<?, ?>) json.get("coverage");
-        assertTrue(((Map<?, ?>) coverage.get("events")).containsKey("drop"), coverage.toString());
-        assertEquals(List.of(), coverage.get("never"));
-        List<?> growth = (List<?>) coverage.get("growth");
-        assertEquals(List.of(1L, 10L, 20L),
-                growth.stream().map(point -> ((Map<?, ?>) point).get("executions")).toList());
-        assertEquals((long) ((Map<?, ?>) coverage.get("messages")).size(), ((Map<?, ?>) growth.get(2)).get("messages"));
-        assertEquals(json.get("coverage"),
-                fuzz("--seed", "7", "--executions", "20", "--network", "udp", "--coverage", "--json", "--jobs", "1")
-                        .json()
-                        .get("coverage"));
-        assertNull(fuzz("--seed", "7", "--executions", "1", "--json").json().get("coverage"));
-    }
-
-    @Test
     void jsonIsOneObjectAndTheSummaryIsTheSame() throws IOException {
         CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--json");
         Map<?, ?> json = run.json();
@@ -166,10 +145,7 @@ class FuzzCommandTest {
         Path none = out.resolve("not/there/yet");
         assertEquals(ExitCode.OK, CliRun.toy("fuzz", "toy", "--executions", "5", "--out", none.toString()).exit());
         assertTrue(Files.exists(none.resolve("toy-none-1/campaign.html")));
-        CliRun covered = CliRun.toy(
-                "fuzz", "toy", "--executions", "5", "--seed", "3", "--coverage", "--out", none.toString());
-        assertEquals(ExitCode.OK, covered.exit());
-        assertTrue(Files.exists(none.resolve("toy-none-3/summary.json")));
+        assertTrue(Files.exists(none.resolve("toy-none-1/summary.json")));
     }
 
     @Test
@@ -232,17 +208,6 @@ class FuzzCommandTest {
         assertEquals(json.get("minimized"), ((Map<?, ?>) violations.get(0)).get("minimized"));
         assertTrue(String.valueOf(second.get("schedule")).endsWith("-2/minimized-2.schedule"), second.toString());
         assertEquals(true, second.get("verified"));
-    }
-
-    @Test
-    void theCampaignPageShowsItsCoverage() throws IOException {
-        fuzz("--bug", ToyTargets.GREEDY, "--keep-going", "--executions", "300", "--seed", "1", "--coverage",
-                "--no-minimize");
-        String page = Files.readString(out.resolve("toy-greedy-45-1/campaign.html"));
-        for (String part : List.of("<h2>Coverage growth</h2>", "<th scope=\"row\">300</th>",
-                "<h2>Messages by mode of the receiving node</h2>", "<th scope=\"row\">hello</th>")) {
-            assertTrue(page.contains(part), part + " is not in " + page);
-        }
     }
 
     @Test

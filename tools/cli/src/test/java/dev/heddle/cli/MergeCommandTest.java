@@ -39,7 +39,7 @@ class MergeCommandTest {
     @Test
     void mergedSharesGiveTheFilesOfOneCampaign() throws IOException {
         String[] campaign = {
-            "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--keep-going", "--coverage", "--executions", "60"
+            "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--keep-going", "--executions", "60"
         };
         Map<?, ?> whole = run("whole", Stream.concat(Stream.of(campaign), Stream.of("--json")).toArray(String[]::new))
                 .json();
@@ -52,7 +52,7 @@ class MergeCommandTest {
         assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
         assertEquals(file("whole", "found.schedule"), file("merged", "found.schedule"));
         assertEquals(file("whole", "minimized.schedule"), file("merged", "minimized.schedule"));
-        for (String member : List.of("executions", "deliveries", "coverage", "unchecked")) {
+        for (String member : List.of("executions", "deliveries", "virtualTime", "endedBy", "causes", "notCovered", "unchecked")) {
             assertEquals(whole.get(member), merged.json().get(member), member);
         }
     }

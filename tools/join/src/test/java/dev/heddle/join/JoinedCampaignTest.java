@@ -9,7 +9,6 @@ import com.hazelcast.core.DistributedObject;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
-import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.CampaignOptions;
@@ -180,7 +179,7 @@ class JoinedCampaignTest {
         JoinedCampaign other = join();
         one.queue(options(false));
         other.queue(options(false));
-        Tally tally = new Tally(10, 20, 3, 2, Extent.NONE, new Coverage(), 2_000_000_000L);
+        Tally tally = new Tally(10, 20, 3, 2, Extent.NONE, 2_000_000_000L);
         assertEquals(1, one.processes(tally).size());
         assertEquals(
                 Set.of("127.0.0.1:" + ports.get(0) + "  10 executions, 5/s",

@@ -64,11 +64,6 @@ record ReplicatedMapView(ReplicatedMap server, RaftState role, RaftLog log) impl
     }
 
     @Override
-    public String mode() {
-        return role.toString();
-    }
-
-    @Override
     public void fields(BiConsumer<String, Object> field) {
         field.accept("role", role);
         field.accept("term", term());

@@ -8,7 +8,6 @@ import dev.heddle.report.json.Json;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.overview.CoverageReport;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +49,6 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("undecided", tally().extent().undecided())
                 .put("unchecked", result.evidence().gaps())
                 .put("faultsWithoutEffect", result.idleFaults())
-                .put("coverage", tally().coverage() == null ? null : CoverageReport.of(result).json())
                 .put("report", result.report());
     }
 
@@ -126,9 +124,6 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.add(effort());
         }
         lines.addAll(result.reach());
-        if (tally().coverage() != null) {
-            lines.addAll(CoverageReport.of(result).lines());
-        }
         result.finds().stream().filter(find -> find.minimized() != null)
                 .forEach(find -> lines.addAll(minimizedLines(find, verbose)));
         lines.addAll(causes());
