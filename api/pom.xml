@@ -24,7 +24,6 @@
     <dependency>
       <groupId>com.grack</groupId>
       <artifactId>nanojson</artifactId>
-      <version>1.10</version>
     </dependency>
   </dependencies>
 

@@ -183,8 +183,9 @@
               </extraJars>
               <artifactSet>
                 <excludes>
-                  <!-- heddle-jvm contains it. -->
+                  <!-- Heddle's own jars contain relocated copies. -->
                   <exclude>org.ow2.asm</exclude>
+                  <exclude>com.grack</exclude>
                 </excludes>
               </artifactSet>
               <filters>

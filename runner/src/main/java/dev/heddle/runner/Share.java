@@ -7,6 +7,12 @@ import java.util.stream.IntStream;
 public record Share(int number, int of) {
     public static final Share WHOLE = new Share(1, 1);
 
+    public Share {
+        if (number < 1 || number > of) {
+            throw new IllegalArgumentException("there is no part " + number + " of " + of);
+        }
+    }
+
     /** @throws UsageException if the text does not have the form K/N */
     public static Share parse(String text) {
         String[] parts = text.split("/");

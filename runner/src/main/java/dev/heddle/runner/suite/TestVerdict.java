@@ -66,7 +66,7 @@ public record TestVerdict(
      * @param firstFailed the number of the first that failed, from 0; null if none did
      * @param seconds the test's share of the real time that its class took
      * @param neglected true if the test is concurrent, but the time budget has left it only the fixed order
-     * @param signatures the {@linkplain FailureSignatures signatures} of its failures; files of results omit them
+     * @param signatures the {@linkplain FailureSignatures signatures} of its failures
      */
     public record Executions(
             int count, int failed, Integer firstFailed, double seconds, boolean neglected, Set<String> signatures) {

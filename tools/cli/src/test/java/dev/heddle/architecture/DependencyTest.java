@@ -78,7 +78,7 @@ class DependencyTest {
         for (String module : List.of("dev.heddle.report..", "dev.heddle.debugger..")) {
             classes().that().resideInAPackage(module)
                     .should().onlyDependOnClassesThat(resideInAnyPackage(
-                            module, "dev.heddle.minimizer..", "dev.heddle.harness..", "java.."))
+                            module, "dev.heddle.minimizer..", "dev.heddle.harness..", "com.grack.nanojson", "java.."))
                     .check(CLASSES);
         }
     }

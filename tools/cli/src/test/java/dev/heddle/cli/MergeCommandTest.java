@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.runner.Share;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.suite.SuiteResults;
+import dev.heddle.runner.suite.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +55,8 @@ class MergeCommandTest {
         assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
         assertEquals(file("whole", "found.schedule"), file("merged", "found.schedule"));
         assertEquals(file("whole", "minimized.schedule"), file("merged", "minimized.schedule"));
-        for (String member : List.of("executions", "deliveries", "virtualTime", "endedBy", "causes", "notCovered", "unchecked")) {
+        for (String member : List.of("executions", "deliveries", "virtualTime", "endedBy", "causes", "notCovered",
+                "unchecked")) {
             assertEquals(whole.get(member), merged.json().get(member), member);
         }
     }
@@ -94,8 +98,8 @@ class MergeCommandTest {
     void invalidInputIsRejected() throws IOException {
         Path shares = Files.createDirectories(folder.resolve("shares"));
         assertRefused("there is no result of 'fuzz --share' or 'test' in " + shares);
-        Files.writeString(shares.resolve("part-1-of-2.txt"), "part\tx");
-        assertRefused("part-1-of-2.txt is damaged, or was not written by 'fuzz --share'");
+        Files.writeString(shares.resolve("part-1-of-2.json"), "part\tx");
+        assertRefused("part-1-of-2.json is damaged, or was not written by 'fuzz --share'");
         assertTrue(CliRun.toy("fuzz", "toy", "--seed", "1", "--share", "3/2").err()
                 .contains("must be of the form K/N"));
         assertTrue(CliRun.toy("fuzz", "toy", "--share", "1/2").err().contains("--share needs --seed"));
@@ -106,7 +110,7 @@ class MergeCommandTest {
     /** Runs the only part of a campaign, and returns its file. */
     private Path onlyPart() {
         run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "1/1");
-        return folder.resolve("shares/toy-none-7/part-1-of-1.txt");
+        return folder.resolve("shares/toy-none-7/part-1-of-1.json");
     }
 
     @Test
@@ -125,29 +129,29 @@ class MergeCommandTest {
     void aPartCannotBringItsOwnClasses() throws IOException {
         Path shares = folder.resolve("shares");
         CliRun.fuzzCase("Logins", shares, "--executions 1 --commands 0 --share 1/1");
-        Path part = shares.resolve("dev.heddle.cases.Logins-none-1/part-1-of-1.txt");
-        Files.writeString(part, Files.readString(part).replaceAll("argument\t--classpath.*\n", "")
-                .replaceFirst("argument\t--", "argument\t--classpath=target/test-classes\n$0"));
+        Path part = shares.resolve("dev.heddle.cases.Logins-none-1/part-1-of-1.json");
+        Files.writeString(part, Files.readString(part).replaceFirst(",\"--", ",\"--classpath=target/test-classes\"$0"));
 
         CliRun run = CliRun.distribution("merge", shares.toString(), "--out", folder.resolve("merged").toString());
         assertFalse(run.toString().contains("seed 1: dev.heddle.cases.Logins"), "the class was loaded: " + run);
-        assertTrue(run.err().contains("part-1-of-1.txt is damaged"), run.err());
+        assertTrue(run.err().contains("part-1-of-1.json is damaged"), run.err());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"toy\nargument\t--as-test=corpus", "toy\nargument\t--accept=pom.xml", "@pom.xml",
-        "toy\nargument\t@pom.xml", "--classpath=.", "toy\nargument\t--join=localhost"})
+    @ValueSource(strings = {"toy --as-test=corpus", "toy --accept=pom.xml", "@pom.xml", "toy @pom.xml", "--classpath=.",
+        "toy --join=localhost"})
     void aPartCannotNameAFileOrAHost(String arguments) throws IOException {
         Path part = onlyPart();
-        Files.writeString(part, Files.readString(part).replace("argument\ttoy", "argument\t" + arguments));
-        assertRefused("part-1-of-1.txt is damaged");
+        String list = "\"arguments\":[\"";
+        Files.writeString(part, Files.readString(part).replace(list + "toy", list + arguments.replace(" ", "\",\"")));
+        assertRefused("part-1-of-1.json is damaged");
     }
 
     @Test
     void aLinkAmongTheResultsIsNotWrittenThrough() throws IOException {
         Path victim = Files.writeString(folder.resolve("victim"), "mine");
         Path shares = Files.createDirectories(folder.resolve("shares"));
-        Files.writeString(shares.resolve("tests-1-of-1.txt"), "1/1\t0\nA\tb\tPASSED\t1\t0\t\t0.0\t\t\t\t\t\tfalse\n");
+        new SuiteResults(0, Share.WHOLE, List.of(TestVerdict.withoutClass("a"))).write(shares);
         Files.createSymbolicLink(shares.resolve("summary.md"), victim);
 
         CliRun merged = run("shares", "merge", shares.toString());
@@ -159,10 +163,18 @@ class MergeCommandTest {
     void aPartThatLacksExecutionsDoesNotPass() throws IOException {
         Path part = onlyPart();
         String whole = Files.readString(part);
-        Files.writeString(part, whole.replace("\nexecutions\t10", "\nexecutions\t9"));
+        Files.writeString(part, whole.replace("\"executions\":10", "\"executions\":9"));
         assertRefused("the results of 1/1 are missing or incomplete");
-        Files.writeString(part, whole.substring(0, whole.indexOf("nanos\t")));
-        assertRefused("part-1-of-1.txt is damaged");
+        Files.writeString(part, whole.substring(0, whole.indexOf("\"nanos\"")));
+        assertRefused("part-1-of-1.json is damaged");
+    }
+
+    @Test
+    void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
+        Path part = onlyPart();
+        Files.writeString(part, "{\"version\":2,\"outcome\":{}}");
+        assertRefused(part + " has format version 2, but this Heddle reads version 1; use the same version");
+        assertEquals(1, merge().err().lines().count());
     }
 
     private void assertRefused(String message, String... options) {

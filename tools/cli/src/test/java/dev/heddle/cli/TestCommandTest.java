@@ -69,7 +69,7 @@ class TestCommandTest {
     @Test
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "soon")
     void aRunThatDoesNotEndLeavesNoEarlierResult() throws IOException {
-        for (String name : List.of("summary.md", "index.html", "tests-1-of-1.txt", "notes.md",
+        for (String name : List.of("summary.md", "index.html", "tests-1-of-1.json", "notes.md",
                 "TEST-dev.heddle.cases.OwnFutures.xml")) {
             Files.writeString(out.resolve(name), "an earlier run");
         }

@@ -107,30 +107,4 @@ record CampaignState(long frontier, long bound, long nanos, List<Block> blocks, 
     CampaignState timeIsUp(long nowNanos) {
         return new CampaignState(frontier, Math.min(bound, frontier), Math.max(nanos, nowNanos), blocks, finds);
     }
-
-    /** Returns the state as text, which {@link #parse} reads. */
-    String text() {
-        StringBuilder text = new StringBuilder(frontier + " " + bound + " " + nanos);
-        blocks.forEach(block -> text.append("\nblock ").append(block.from() + " " + block.to() + " " + block.worker()));
-        finds.forEach((kind, execution) -> text.append("\nfind ").append(execution + " " + kind));
-        return text.toString();
-    }
-
-    static CampaignState parse(String text) {
-        String[] lines = text.split("\n");
-        String[] numbers = lines[0].split(" ");
-        List<Block> blocks = new ArrayList<>();
-        SortedMap<String, Long> finds = new TreeMap<>();
-        for (String line : List.of(lines).subList(1, lines.length)) {
-            if (line.startsWith("block ")) {
-                String[] parts = line.split(" ", 4);
-                blocks.add(new Block(Long.parseLong(parts[1]), Long.parseLong(parts[2]), parts[3]));
-            } else {
-                String[] parts = line.split(" ", 3);
-                finds.put(parts[2], Long.parseLong(parts[1]));
-            }
-        }
-        return new CampaignState(
-                Long.parseLong(numbers[0]), Long.parseLong(numbers[1]), Long.parseLong(numbers[2]), blocks, finds);
-    }
 }

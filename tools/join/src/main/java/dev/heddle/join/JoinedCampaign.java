@@ -5,10 +5,10 @@ import com.hazelcast.map.IMap;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.Tally;
-import dev.heddle.harness.fuzz.TallyFormat;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.minimizer.Experiment;
+import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.Joining.SharedCampaign;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** A campaign that this process shares with others. */
 final class JoinedCampaign implements SharedCampaign {
@@ -27,7 +28,6 @@ final class JoinedCampaign implements SharedCampaign {
     private static final long FINAL_COUNTS_LIMIT_NANOS = 10_000_000_000L;
     private static final long POLL_MILLIS = 20;
     private static final int MAX_LINES = 20;
-    private static final String OVER = "over";
 
     private final HazelcastInstance hazelcast;
     /** Identifies the campaign by its settings. */
@@ -38,6 +38,20 @@ final class JoinedCampaign implements SharedCampaign {
     private SharedQueue queue;
     private long publishedNanos;
     private List<String> lines = List.of();
+
+    /**
+     * The progress that a process publishes.
+     *
+     * @param found the kinds of its finds
+     * @param over true if the process has finished
+     */
+    private record Status(String address, List<String> found, Tally tally, boolean over) {
+        String line() {
+            return String.format(Locale.ROOT, "%s  %s, %.0f/s%s", address, Quantity.of(tally.executions(), "execution"),
+                    tally.executions() / Math.max(1e-3, tally.nanos() / 1e9),
+                    found.isEmpty() ? "" : ", found " + String.join(", ", found));
+        }
+    }
 
     JoinedCampaign(HazelcastInstance hazelcast, String id) {
         this.hazelcast = hazelcast;
@@ -59,8 +73,8 @@ final class JoinedCampaign implements SharedCampaign {
         if (lines.isEmpty() || WallClock.nanos() - publishedNanos > period) {
             publishedNanos = WallClock.nanos();
             publish(own, false);
-            lines = new ArrayList<>(texts(running).stream()
-                    .map(JoinedCampaign::line)
+            lines = new ArrayList<>(statuses(running).stream()
+                    .map(Status::line)
                     .sorted()
                     .limit(MAX_LINES)
                     .toList());
@@ -71,34 +85,19 @@ final class JoinedCampaign implements SharedCampaign {
         return lines;
     }
 
-    private Collection<String> texts(Set<String> processes) {
-        return Members.connected(() -> tallies.getAll(processes).values(), List.of());
+    private List<Status> statuses(Set<String> processes) {
+        return read(() -> tallies.getAll(processes).values());
     }
 
-    /** Publishes the address, the finds and the counts of this process, and whether it has finished. */
+    private static List<Status> read(Supplier<Collection<String>> published) {
+        return Members.connected(published, List.of()).stream()
+                .map(text -> JsonMapper.DEFAULT.read(text, Status.class)).toList();
+    }
+
     private void publish(Tally own, boolean over) {
-        List<String> text = new ArrayList<>(TallyFormat.write(own));
-        text.add("address\t" + Members.address(hazelcast.getCluster().getLocalMember()));
-        if (!queue.kinds().isEmpty()) {
-            text.add("found\t" + String.join(", ", queue.kinds()));
-        }
-        if (over) {
-            text.add(OVER);
-        }
-        Members.connected(() -> tallies.put(members.id(), String.join("\n", text)), null);
-    }
-
-    private static String line(String text) {
-        Tally tally = TallyFormat.read(text.lines().toList());
-        String found = value(text, "found");
-        return String.format(
-                Locale.ROOT, "%s  %s, %.0f/s%s", value(text, "address"), Quantity.of(tally.executions(), "execution"),
-                tally.executions() / Math.max(1e-3, tally.nanos() / 1e9), found.isEmpty() ? "" : ", found " + found);
-    }
-
-    private static String value(String text, String name) {
-        return text.lines().filter(line -> line.startsWith(name + "\t")).findFirst().orElse(name + "\t")
-                .substring(name.length() + 1);
+        String address = Members.address(hazelcast.getCluster().getLocalMember());
+        String text = JsonMapper.DEFAULT.write(new Status(address, List.copyOf(queue.kinds()), own, over));
+        Members.connected(() -> tallies.put(members.id(), text), null);
     }
 
     @Override
@@ -122,10 +121,7 @@ final class JoinedCampaign implements SharedCampaign {
         while (!allOver() && WallClock.nanos() - startNanos < FINAL_COUNTS_LIMIT_NANOS) {
             sleep();
         }
-        Collection<String> all = Members.connected(tallies::values, List.of());
-        return all.isEmpty()
-                ? own
-                : all.stream().map(text -> TallyFormat.read(text.lines().toList())).reduce(Tally.NONE, Tally::plus);
+        return read(tallies::values).stream().map(Status::tally).reduce(Tally::plus).orElse(own);
     }
 
     @Override
@@ -134,7 +130,7 @@ final class JoinedCampaign implements SharedCampaign {
     }
 
     private boolean allOver() {
-        return texts(members.running()).stream().allMatch(text -> text.endsWith("\n" + OVER));
+        return statuses(members.running()).stream().allMatch(Status::over);
     }
 
     /** Sleeps for one polling interval. Notifications are not used, as they can be lost if their sender dies. */

@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.OperationTimeoutException;
 import com.hazelcast.map.IMap;
+import dev.heddle.report.json.JsonMapper;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -36,7 +37,7 @@ final class Members {
         this.campaign = hazelcast.getMap(campaign);
         finished = hazelcast.getMap(campaign + " finished");
         id = hazelcast.getCluster().getLocalMember().getAttribute(ID);
-        last = begin.text();
+        last = JsonMapper.DEFAULT.write(begin);
     }
 
     /** Returns the id of this process. */
@@ -85,8 +86,9 @@ final class Members {
     synchronized CampaignState update(UnaryOperator<CampaignState> change) {
         while (true) {
             String old = connected(() -> campaign.get(STATE), last);
-            CampaignState changed = change.apply(CampaignState.parse(old == null ? last : old));
-            String text = changed.text();
+            CampaignState changed =
+                    change.apply(JsonMapper.DEFAULT.read(old == null ? last : old, CampaignState.class));
+            String text = JsonMapper.DEFAULT.write(changed);
             boolean done = text.equals(old) || connected(
                     () -> old == null ? campaign.putIfAbsent(STATE, text) == null : campaign.replace(STATE, old, text),
                     !hazelcast.getLifecycleService().isRunning());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.join.CampaignState.Block;
 import dev.heddle.join.CampaignState.Request;
+import dev.heddle.report.json.JsonMapper;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,6 @@ class CampaignStateTest {
     @Test
     void textRoundTrips() {
         CampaignState state = TWO_BLOCKS.found("one two", 12, false);
-        assertEquals(state, CampaignState.parse(state.text()));
+        assertEquals(state, JsonMapper.DEFAULT.read(JsonMapper.DEFAULT.write(state), CampaignState.class));
     }
 }

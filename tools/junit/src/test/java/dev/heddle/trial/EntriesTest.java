@@ -366,7 +366,7 @@ class EntriesTest {
         assertEquals(Map.of("passes", Status.Success, "races", Status.Failure),
                 inSbt("passes", "races", "-Dheddle.time=1h"));
 
-        assertEquals(List.of(1), SuiteResults.merge(List.of(Path.of("target/heddle/test/tests-1-of-1.txt")), true)
+        assertEquals(List.of(1), SuiteResults.merge(List.of(Path.of("target/heddle/test/tests-1-of-1.json")), true)
                 .stream().filter(verdict -> verdict.name().equals(InSbt.class.getName() + "#passes"))
                 .map(verdict -> verdict.executions().count()).toList());
     }

@@ -161,7 +161,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 throw new MojoExecutionException(result.text("message"));
             }
             getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
-            Path saved = folder.resolve("tests-" + (share == null ? "1/1" : share).replace("/", "-of-") + ".txt");
+            Path saved = folder.resolve("tests-" + (share == null ? "1/1" : share).replace("/", "-of-") + ".json");
             results().add(saved, result, WallClock.nanos() - startNanos);
             return Optional.of(result);
         } finally {

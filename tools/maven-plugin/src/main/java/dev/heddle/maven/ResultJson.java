@@ -1,9 +1,6 @@
 package dev.heddle.maven;
 
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigSyntax;
+import dev.heddle.report.json.JsonMapper;
 import dev.heddle.report.junit.TestReport;
 import java.io.IOException;
 import java.util.List;
@@ -19,9 +16,8 @@ record ResultJson(Map<?, ?> fields) {
     /** Parses the first line only, because some JVM flags print more text at exit. */
     static ResultJson parse(String text) throws IOException {
         try {
-            ConfigParseOptions json = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON);
-            return of(ConfigFactory.parseString(text.lines().findFirst().orElse(""), json).root().unwrapped());
-        } catch (ConfigException e) {
+            return of(JsonMapper.parse(text.lines().findFirst().orElse("")));
+        } catch (IllegalArgumentException e) {
             throw new IOException("Heddle's JVM printed invalid JSON: " + text, e);
         }
     }

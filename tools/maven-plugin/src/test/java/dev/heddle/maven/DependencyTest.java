@@ -13,7 +13,7 @@ class DependencyTest {
     void thePluginDependsOnMavenTheEngineReportsAndAReaderOfJsonOnly() {
         classes().should().onlyDependOnClassesThat(resideInAnyPackage(
                 "dev.heddle.maven..", "dev.heddle.harness..", "dev.heddle.jvm.agent", "org.apache.maven..",
-                "org.codehaus.plexus..", "com.typesafe.config..", "org.w3c.dom..", "org.xml.sax..",
+                "org.codehaus.plexus..", "dev.heddle.report.json", "org.w3c.dom..", "org.xml.sax..",
                 "org.eclipse.aether", "javax.xml..", "dev.heddle.report.junit", "dev.heddle.probe", "javax.inject",
                 "java.."))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));

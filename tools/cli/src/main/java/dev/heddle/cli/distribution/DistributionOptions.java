@@ -104,10 +104,10 @@ public final class DistributionOptions {
 
     /** Saves the result of this part. Returns a note for the user. */
     public String savePart(FuzzResult result, List<Path> classPath, RunFiles files) {
-        Part part = Part.parse(share);
+        Share part = Share.parse(share);
         PartFile file = new PartFile(part, CommandSettings.arguments(command), CommandSettings.of(command, classPath),
                 result.finds().stream().map(find -> find.find().execution()).toList(), result.campaign().tally());
         return "the result of part " + part.number() + " of " + part.of() + " is in "
-                + files.save(file.name(), file.text()) + "; when all parts have ended, run 'merge' with their folders";
+                + file.saveIn(files) + "; when all parts have ended, run 'merge' with their folders";
     }
 }

@@ -1,0 +1,183 @@
+package dev.heddle.report.json;
+
+import com.grack.nanojson.JsonParser;
+import com.grack.nanojson.JsonParserException;
+import com.grack.nanojson.JsonWriter;
+import java.io.File;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A mapping between JSON and plain data: records, lists, sets, maps, enums, paths, strings, numbers and booleans.
+ *
+ * <p>The output is ASCII without {@code <}, so that it can be embedded in an HTML page. The input never names a class:
+ * only the declared types of a record's components are instantiated.
+ *
+ * @param folder the folder that paths are relative to, or null to keep paths as they are
+ */
+public record JsonMapper(Path folder) {
+    /** The mapper that keeps paths as they are. */
+    public static final JsonMapper DEFAULT = new JsonMapper(null);
+
+    /** The characters to escape. The library puts a backslash between {@code <} and a slash, which is then needless. */
+    private static final Pattern UNSAFE = Pattern.compile("<(\\\\(?=/))?|[^ -~]");
+
+    /**
+     * Returns a value as JSON. Infinite numbers and NaN become null, paths have forward slashes, and values of other
+     * types become strings. A map whose keys are records becomes a list of pairs.
+     */
+    public String write(Object value) {
+        return UNSAFE.matcher(JsonWriter.string(toTree(value))).replaceAll(match -> escaped(match.group()));
+    }
+
+    /** Returns the escape sequence of a code point, quoted for use as a replacement. */
+    private static String escaped(String text) {
+        StringBuilder escapes = new StringBuilder();
+        for (char c : Character.toChars(text.codePointAt(0))) {
+            escapes.append(String.format("\\\\u%04x", (int) c));
+        }
+        return escapes.toString();
+    }
+
+    private Object toTree(Object value) {
+        if (value instanceof Json object) {
+            return toTree(object.members());
+        } else if (value instanceof Record record) {
+            return toTree(components(record));
+        } else if (value instanceof Map<?, ?> map && map.keySet().stream().anyMatch(Record.class::isInstance)) {
+            return toTree(map.entrySet().stream().map(entry -> List.of(entry.getKey(), entry.getValue())).toList());
+        } else if (value instanceof Map<?, ?> map) {
+            Map<String, Object> members = new LinkedHashMap<>();
+            map.forEach((key, member) -> members.put(key.toString(), toTree(member)));
+            return members;
+        } else if (value instanceof Set<?> set) {
+            // The iteration order of a set may differ between JVMs.
+            return toTree(set.stream().sorted(Comparator.comparing(Object::toString)).toList());
+        } else if (value instanceof Collection<?> elements) {
+            return elements.stream().map(this::toTree).toList();
+        } else if (value instanceof Path path) {
+            Path shown = folder == null ? path : folder.toAbsolutePath().relativize(path.toAbsolutePath());
+            return shown.toString().replace(File.separatorChar, '/');
+        }
+        return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
+    }
+
+    private static Map<String, Object> components(Record record) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            try {
+                Method accessor = component.getAccessor();
+                accessor.setAccessible(true);
+                values.put(component.getName(), accessor.invoke(record));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        return values;
+    }
+
+    /**
+     * Parses a JSON object into maps, lists, strings, numbers and booleans.
+     *
+     * @throws IllegalArgumentException if the text is not a JSON object
+     */
+    public static Map<String, Object> parse(String text) {
+        try {
+            return JsonParser.object().from(text);
+        } catch (JsonParserException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Converts a {@linkplain #parse parsed} object to a record. Maps become sorted maps.
+     *
+     * @throws IllegalArgumentException if a member is missing or has another type, or if a constructor rejects it
+     */
+    public <T extends Record> T convert(Object parsed, Class<T> type) {
+        try {
+            return type.cast(toRecord((Map<?, ?>) parsed, type));
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            throw new IllegalArgumentException("the JSON is not a " + type.getSimpleName(), e);
+        }
+    }
+
+    private Object toRecord(Map<?, ?> members, Class<?> type) throws ReflectiveOperationException {
+        RecordComponent[] components = type.getRecordComponents();
+        Object[] values = new Object[components.length];
+        for (int i = 0; i < values.length; i++) {
+            String name = components[i].getName();
+            if (!members.containsKey(name)) {
+                throw new IllegalArgumentException("missing member " + name);
+            }
+            values[i] = fromTree(members.get(name), components[i].getGenericType());
+        }
+        Constructor<?> canonical = type.getDeclaredConstructor(
+                Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+        canonical.setAccessible(true);
+        return canonical.newInstance(values);
+    }
+
+    private Object fromTree(Object value, Type declared) {
+        if (declared instanceof ParameterizedType generic) {
+            Type[] arguments = generic.getActualTypeArguments();
+            if (arguments.length == 2) {
+                return toMap(value, arguments[0], arguments[1]);
+            }
+            List<Object> elements = ((List<?>) value).stream().map(element -> fromTree(element, arguments[0])).toList();
+            return generic.getRawType() == Set.class ? Set.copyOf(elements) : elements;
+        }
+        Class<?> type = (Class<?>) declared;
+        if (value == null) {
+            return null;
+        } else if (type.isRecord()) {
+            return convert(value, type.asSubclass(Record.class));
+        } else if (type.isEnum()) {
+            return Stream.of(type.getEnumConstants()).filter(one -> one.toString().equals(value)).findAny()
+                    .orElseThrow();
+        }
+        // Numbers are read from their text, because the keys of an object are strings.
+        return switch (type.getSimpleName()) {
+            case "int", "Integer" -> Integer.valueOf(value.toString());
+            case "long", "Long" -> Long.valueOf(value.toString());
+            case "double", "Double" -> Double.valueOf(value.toString());
+            case "boolean" -> (Boolean) value;
+            case "Path" -> folder == null ? Path.of((String) value) : folder.resolve((String) value);
+            default -> type.cast(value);
+        };
+    }
+
+    private SortedMap<Object, Object> toMap(Object value, Type keys, Type values) {
+        SortedMap<Object, Object> map = new TreeMap<>();
+        if (value instanceof List<?> pairs) {
+            pairs.stream().map(pair -> (List<?>) pair)
+                    .forEach(pair -> map.put(fromTree(pair.get(0), keys), fromTree(pair.get(1), values)));
+        } else {
+            ((Map<?, ?>) value).forEach((key, member) -> map.put(fromTree(key, keys), fromTree(member, values)));
+        }
+        return map;
+    }
+
+    /**
+     * Reads a record from JSON.
+     *
+     * @throws IllegalArgumentException if the text is not the JSON of such a record
+     */
+    public <T extends Record> T read(String text, Class<T> type) {
+        return convert(parse(text), type);
+    }
+}

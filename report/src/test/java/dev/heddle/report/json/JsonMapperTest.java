@@ -1,0 +1,59 @@
+package dev.heddle.report.json;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.coverage.Leaks;
+import dev.heddle.harness.fuzz.Extent;
+import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.run.ExecutionEnd;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JsonMapperTest {
+    private static final JsonMapper MAPPER = JsonMapper.DEFAULT;
+
+    private record Sample(int count, Set<String> names, Path file) {}
+
+    @Test
+    void aTallyIsReadAsItWasWritten() {
+        Extent extent = new Extent(3, 1, 2, new TreeMap<>(Map.of(ExecutionEnd.values()[0], 2L)), 1,
+                new TreeMap<>(Map.of(new Remark(Remark.Topic.NOT_UP, "n1", "a\tb"), 2L)), Leaks.of("threads", 10, 4),
+                new TreeMap<>(Map.of("a cause", 1L)));
+        for (Tally tally : new Tally[] {Tally.NONE, new Tally(2, Long.MAX_VALUE, 4, 3, extent, 5)}) {
+            assertEquals(tally, MAPPER.read(MAPPER.write(tally), Tally.class));
+        }
+    }
+
+    @Test
+    void anyTextIsWrittenAsAsciiWithoutTagsAndReadBack() {
+        Sample sample = new Sample(0, Set.of("</script><\\/$1\t\"\u007f\u2028\ud83d\ude00\ud800é".repeat(5000)), null);
+        String json = MAPPER.write(sample);
+        assertTrue(json.chars().allMatch(c -> c >= ' ' && c <= '~' && c != '<'));
+        assertEquals(sample, MAPPER.read(json, Sample.class));
+    }
+
+    @Test
+    void setsAreSortedAndPathsMoveWithTheirFolder() {
+        String json = new JsonMapper(Path.of("here")).write(new Sample(1, Set.of("c", "a", "b"), Path.of("here/x/y")));
+        assertEquals("{\"count\":1,\"names\":[\"a\",\"b\",\"c\"],\"file\":\"x/y\"}", json);
+        assertEquals(Path.of("there/x/y"), new JsonMapper(Path.of("there")).read(json, Sample.class).file());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "", "[]", "{'count':1,'names':[]", "{'count':1,'names':[]}", "{'count':null,'names':[],'file':null}",
+        "{'count':1.5,'names':[],'file':null}", "{'count':1,'names':null,'file':null}",
+        "{'count':1,'names':[2],'file':null}"
+    })
+    void malformedInputIsRejected(String json) {
+        assertThrows(IllegalArgumentException.class, () -> MAPPER.read(json.replace('\'', '"'), Sample.class));
+    }
+}
