@@ -8,6 +8,7 @@ import java.util.List;
  * The disk of a node: a list of records, of which a crash keeps those that were synced. With {@link Fault#STORAGE},
  * each method may throw an {@link UncheckedIOException}; a node that stops because of it violates nothing.
  */
+@Experimental
 public interface Disk {
 
     /** Appends an immutable record. */

@@ -3,6 +3,7 @@ package dev.heddle.api.akka;
 import akka.actor.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
 import dev.heddle.api.Disk;
+import dev.heddle.api.Experimental;
 import dev.heddle.api.StandIn;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -40,6 +41,7 @@ public interface NodeContext {
     <T> T use(StandIn<T> service);
 
     /** Returns the node's disk, whose synced records survive crashes. */
+    @Experimental
     Disk disk();
 
     /** Returns the number of starts of this node, including the current one. */
