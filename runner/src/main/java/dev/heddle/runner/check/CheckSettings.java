@@ -322,7 +322,7 @@ public final class CheckSettings implements Check {
                         Nearest.checked("network", network, List.of("fifo", "udp")).toUpperCase(Locale.ROOT)))
                 .withBugs(bugs)
                 .withTargetOptions(masked)
-                .withChecks(new Checks(invariants, skipped, 1));
+                .withChecks(new Checks(invariants, skipped));
         ResolvedTarget resolved = open(source, header).withOptionsOfBugs();
         return resolved.withTiming(
                 Choices.timing(timing, latency, resolved.target()).withBeginsAt(Choices.beginsAt(beginsAt)));

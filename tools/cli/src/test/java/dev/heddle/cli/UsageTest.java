@@ -87,7 +87,6 @@ class UsageTest {
         "fuzz toy --jobs 0                    | --jobs must be from 1",
         "minimize x --jobs 2000               | --jobs must be from 1 to 1024, was 2000",
         "fuzz toy --max-deliveries 0          | --max-deliveries must be at least 1",
-        "fuzz toy --check-every 0             | --check-every must be at least 1",
         "fuzz toy --out /dev/null/x           | cannot write to '/dev/null/x' ('/dev/null' is not a folder);"
                 + " name another folder with --out DIR",
         "fuzz toy --out /proc/x               | cannot write to '/proc/x' (cannot create a file in /proc)",

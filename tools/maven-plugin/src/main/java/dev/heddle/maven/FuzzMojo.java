@@ -103,10 +103,6 @@ final class FuzzMojo extends HeddleMojo {
     @Parameter(property = "heddle.skipInvariants")
     private List<String> skipInvariants;
 
-    /** The number of steps between invariant checks. */
-    @Parameter(property = "heddle.checkEvery")
-    private String checkEvery;
-
     /** The search strategy. */
     @Parameter(property = "heddle.strategy")
     private String strategy;
@@ -158,7 +154,7 @@ final class FuzzMojo extends HeddleMojo {
                 .put("--max-deliveries", maxDeliveries).put("--virtual-time", virtualTime).put("--begins-at", beginsAt)
                 .putAll("--target-option", targetOptions)
                 .putAll("--invariant", invariants).putAll("--skip-invariant", skipInvariants)
-                .put("--check-every", checkEvery).put("--strategy", strategy).put("--jobs", jobs)
+                .put("--strategy", strategy).put("--jobs", jobs)
                 .put("--out", out()).put("--as-test", corpus()).add(keep ? List.of("--as-test-keep") : List.of());
         String name = "fuzz seed " + seedOfAll
                 + (limit == null ? "" : ", " + Quantity.of(limit, "execution"))

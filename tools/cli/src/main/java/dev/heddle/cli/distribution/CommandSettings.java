@@ -37,7 +37,7 @@ final class CommandSettings {
     static final Set<String> RECORDED = Set.of(
             "--bug", "--nodes", "--network", "--timing", "--latency", "--begins-at", "--target-option", "--strategy",
             "--seed", "--faults", "--weights", "--commands", "--max-deliveries", "--virtual-time", "--rounds",
-            "--invariant", "--skip-invariant", "--check-every", "--executions", "--time", "--keep-going",
+            "--invariant", "--skip-invariant", "--executions", "--time", "--keep-going",
             "--explore", "--minimize-time");
 
     private CommandSettings() {}

@@ -34,6 +34,6 @@ public final class InvariantOption {
     public Checks in(Checks recorded) {
         Stream<String> stillSkipped = recorded.skipped().stream().filter(name -> !names.contains(name));
         return new Checks(names.isEmpty() ? recorded.invariants() : names,
-                Stream.concat(stillSkipped, skipped.stream()).distinct().toList(), recorded.every());
+                Stream.concat(stillSkipped, skipped.stream()).distinct().toList());
     }
 }
