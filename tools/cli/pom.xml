@@ -202,6 +202,11 @@
                   <excludes><exclude>META-INF/NOTICE</exclude></excludes>
                 </filter>
                 <filter>
+                  <!-- heddle-api has the same file. -->
+                  <artifact>dev.heddle:heddle-report</artifact>
+                  <excludes><exclude>META-INF/licenses/nanojson.txt</exclude></excludes>
+                </filter>
+                <filter>
                   <artifact>org.slf4j:slf4j-api</artifact>
                   <excludes>
                     <exclude>META-INF/LICENSE.txt</exclude>
