@@ -2,23 +2,19 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
 import dev.heddle.report.export.Export;
 import dev.heddle.report.export.JsonEvents;
 import dev.heddle.report.export.Mermaid;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.schedule.RegressionTest;
-import dev.heddle.runner.schedule.ScheduleFile;
-import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code heddle export}: a saved schedule in the format of another tool. */
-@Command(name = "export", description = "Export a saved schedule for another tool, or as a regression test.")
+@Command(name = "export", description = "Export a saved schedule for another tool.")
 final class ExportCommand extends Subcommand {
     private static final String OUT = "--output";
 
@@ -28,25 +24,8 @@ final class ExportCommand extends Subcommand {
     @Option(names = "--mermaid", description = "Write a Mermaid sequence diagram, for issues and Markdown.")
     private boolean mermaid;
 
-    @Option(names = "--json", description = "Export as JSON; with --junit, print the result as JSON.")
+    @Option(names = "--json", description = "Export as JSON.")
     private boolean json;
-
-    @Option(
-            names = "--junit",
-            description = "Copy the schedule into the corpus and write a JUnit 5 test that replays it.")
-    private boolean junit;
-
-    @Option(
-            names = "--corpus",
-            paramLabel = "DIR",
-            description = "With --junit: the corpus folder (default: src/test/heddle).")
-    private String corpus = "src/test/heddle";
-
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            description = "With --junit: write the test into this source folder (default: print it).")
-    private String sources;
 
     @Option(names = {"-o", OUT}, paramLabel = "FILE", description = "The file to write (default: standard output).")
     private String out;
@@ -63,14 +42,7 @@ final class ExportCommand extends Subcommand {
     @Override
     public Integer call() {
         classPath.check();
-        if (junit && !mermaid) {
-            exportTest();
-            return ExitCode.OK;
-        }
         Export export = export();
-        if (sources != null) {
-            throw new UsageException("--out is the folder of --junit; write to a file with " + OUT);
-        }
         if (out != null) {
             TextFile.check(OUT, out, file);
         }
@@ -93,25 +65,9 @@ final class ExportCommand extends Subcommand {
     }
 
     private Export export() {
-        if (junit || mermaid == json) {
-            throw new UsageException("choose one of --mermaid, --json and --junit");
+        if (mermaid == json) {
+            throw new UsageException("choose one of --mermaid and --json");
         }
         return mermaid ? new Mermaid() : new JsonEvents();
-    }
-
-    private void exportTest() {
-        RegressionTest test = new RegressionTest(ScheduleFile.read(file), Path.of(corpus));
-        Path kept = test.keep();
-        Path written = sources == null ? null : test.write(Path.of(sources));
-        output().line("kept as " + kept);
-        if (written != null) {
-            output().line("replayed by " + written);
-        } else {
-            test.source().lines().forEach(output()::line);
-        }
-        output().result(JsonParts.result("exported", ExitCode.OK, null)
-                .put("schedule", kept)
-                .put("test", written)
-                .put("source", test.source()));
     }
 }
