@@ -28,6 +28,7 @@ import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.Matching;
+import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
@@ -273,13 +274,17 @@ class JoinedCampaignTest {
                 .addMember("127.0.0.1:" + ports.get(0));
         try {
             HazelcastInstance foreign = Hazelcast.newHazelcastInstance(config);
-            foreign.getMap("state " + settings("1").id()).put("state", "0 1 0");
+            foreign.getMap("state " + settings("1").id()).put("state", state(0, 1));
             foreign.shutdown();
         } catch (IllegalStateException notAdmitted) {
             // Hazelcast gives up, or begins a cluster of its own.
         }
         assertEquals(50_000, executionsOf(queue));
         assertEquals(List.of(), notes.stream().filter(note -> note.startsWith("connected")).toList());
+    }
+
+    private static String state(long frontier, long bound) {
+        return JsonMapper.DEFAULT.write(new CampaignState(frontier, bound, 0, List.of(), new TreeMap<>()));
     }
 
     private static long executionsOf(ExecutionQueue queue) {
@@ -290,7 +295,7 @@ class JoinedCampaignTest {
     void executionsThatNoProcessHasRunAreLost() {
         JoinedCampaign member = join();
         ExecutionQueue queue = member.queue(options(false));
-        member.hazelcast().getMap("state " + settings("1").id()).put("state", "49999 50000 0");
+        member.hazelcast().getMap("state " + settings("1").id()).put("state", state(49_999, 50_000));
         assertEquals(1, executionsOf(queue));
         assertTrue(member.lostExecutions().orElseThrow().contains("only 1 execution"));
     }
