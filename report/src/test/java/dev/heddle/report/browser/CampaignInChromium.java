@@ -57,7 +57,7 @@ class CampaignInChromium extends Browsing {
         Page page = campaign();
         assertEquals("One kind of violation", page.text("h1"));
         assertEquals(3, page.count("svg.growth .curve"));
-        assertEquals("states: 100", page.text("section.card p.quiet"));
+        assertEquals("states: 100", page.text("section:has(svg.growth) p"));
         assertEquals(4, page.count("td.never"));
         assertEquals("never", page.text("td.never"));
         assertEquals(HOSTILE, page.text("tbody tr:nth-of-type(2) th"));
