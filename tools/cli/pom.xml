@@ -183,8 +183,9 @@
               </extraJars>
               <artifactSet>
                 <excludes>
-                  <!-- heddle-jvm contains it. -->
+                  <!-- Heddle's own jars contain relocated copies. -->
                   <exclude>org.ow2.asm</exclude>
+                  <exclude>com.grack</exclude>
                 </excludes>
               </artifactSet>
               <filters>
@@ -199,6 +200,11 @@
                 <filter>
                   <artifact>dev.heddle:heddle-jvm</artifact>
                   <excludes><exclude>META-INF/NOTICE</exclude></excludes>
+                </filter>
+                <filter>
+                  <!-- heddle-api has the same file. -->
+                  <artifact>dev.heddle:heddle-report</artifact>
+                  <excludes><exclude>META-INF/licenses/nanojson.txt</exclude></excludes>
                 </filter>
                 <filter>
                   <artifact>org.slf4j:slf4j-api</artifact>

@@ -38,7 +38,7 @@ class UsageTest {
         "audit toy --classpath target/classes | 'toy' is bundled, so --classpath has no effect",
         "fuzz toy --classpath pom.xml         | class path: 'pom.xml' is neither a folder of classes nor a jar",
         "list --classpath pom.xml             | class path: 'pom.xml' is neither a folder of classes nor a jar",
-        "export x --junit --classpath pom.xml | class path: 'pom.xml' is neither a folder of classes nor a jar",
+        "export x --mermaid --classpath pom.xml | class path: 'pom.xml' is neither a folder of classes nor a jar",
         "fuzz toy --classpath=                | --classpath: there is no jar in ''; name the jars and folders",
         "fuzz toy --classpath src/*           | --classpath: there is no jar in 'src/*'",
         "fuzz toy --classpath no/such/*       | class path: cannot list the jars of 'no/such/*'; correct the folder",
@@ -87,7 +87,6 @@ class UsageTest {
         "fuzz toy --jobs 0                    | --jobs must be from 1",
         "minimize x --jobs 2000               | --jobs must be from 1 to 1024, was 2000",
         "fuzz toy --max-deliveries 0          | --max-deliveries must be at least 1",
-        "fuzz toy --check-every 0             | --check-every must be at least 1",
         "fuzz toy --out /dev/null/x           | cannot write to '/dev/null/x' ('/dev/null' is not a folder);"
                 + " name another folder with --out DIR",
         "fuzz toy --out /proc/x               | cannot write to '/proc/x' (cannot create a file in /proc)",

@@ -9,7 +9,6 @@ import com.hazelcast.core.DistributedObject;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
-import dev.heddle.harness.coverage.Coverage;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.CampaignOptions;
@@ -29,6 +28,7 @@ import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.Matching;
+import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
@@ -180,7 +180,7 @@ class JoinedCampaignTest {
         JoinedCampaign other = join();
         one.queue(options(false));
         other.queue(options(false));
-        Tally tally = new Tally(10, 20, 3, 2, Extent.NONE, new Coverage(), 2_000_000_000L);
+        Tally tally = new Tally(10, 20, 3, 2, Extent.NONE, 2_000_000_000L);
         assertEquals(1, one.processes(tally).size());
         assertEquals(
                 Set.of("127.0.0.1:" + ports.get(0) + "  10 executions, 5/s",
@@ -274,13 +274,17 @@ class JoinedCampaignTest {
                 .addMember("127.0.0.1:" + ports.get(0));
         try {
             HazelcastInstance foreign = Hazelcast.newHazelcastInstance(config);
-            foreign.getMap("state " + settings("1").id()).put("state", "0 1 0");
+            foreign.getMap("state " + settings("1").id()).put("state", state(0, 1));
             foreign.shutdown();
         } catch (IllegalStateException notAdmitted) {
             // Hazelcast gives up, or begins a cluster of its own.
         }
         assertEquals(50_000, executionsOf(queue));
         assertEquals(List.of(), notes.stream().filter(note -> note.startsWith("connected")).toList());
+    }
+
+    private static String state(long frontier, long bound) {
+        return JsonMapper.DEFAULT.write(new CampaignState(frontier, bound, 0, List.of(), new TreeMap<>()));
     }
 
     private static long executionsOf(ExecutionQueue queue) {
@@ -291,7 +295,7 @@ class JoinedCampaignTest {
     void executionsThatNoProcessHasRunAreLost() {
         JoinedCampaign member = join();
         ExecutionQueue queue = member.queue(options(false));
-        member.hazelcast().getMap("state " + settings("1").id()).put("state", "49999 50000 0");
+        member.hazelcast().getMap("state " + settings("1").id()).put("state", state(49_999, 50_000));
         assertEquals(1, executionsOf(queue));
         assertTrue(member.lostExecutions().orElseThrow().contains("only 1 execution"));
     }
