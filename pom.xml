@@ -33,7 +33,7 @@
     <module>aspects/akka</module>
     <module>aspects/pekko</module>
     <module>checks/story-files</module>
-    <module>kafka</module>
+    <module>services/kafka</module>
     <module>services/postgres</module>
     <module>raft-target</module>
     <module>examples/protocols</module>
@@ -548,11 +548,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- For release/run: adds licences, sources, Javadoc and the archive. -->
+    <!-- For tools/release/run: adds licences, sources, Javadoc and the archive. -->
     <profile>
       <id>release</id>
       <modules>
-        <module>release</module>
+        <module>tools/release</module>
       </modules>
       <build>
         <plugins>
@@ -568,7 +568,7 @@
                     <property name="classes" value="${project.build.outputDirectory}"/>
                     <copy file="${maven.multiModuleProjectDirectory}/LICENSE" todir="${classes}/META-INF"/>
                     <!-- AspectJ writes the folder into its classes, and lists them in the file system's order. -->
-                    <fail unless="neutralFolder" message="this profile needs a copy of the sources; use release/run"/>
+                    <fail unless="neutralFolder" message="this profile needs a copy of the sources; use tools/release/run"/>
                     <replace dir="${classes}" includes="**/aspects/*.class" encoding="ISO-8859-1"
                              token="${maven.multiModuleProjectDirectory}" value="${neutralFolder}"/>
                     <move todir="${classes}" overwrite="true">

@@ -30,7 +30,7 @@ jobs:
       - run: NEWEST_JDK=$JAVA_HOME_25_X64 .ci/run
       # For a tag, the release does this, against the version before its own.
       - if: vars.RELEASE_REPOSITORY != '' && github.ref_type != 'tag'
-        run: release/check-api "$REPOSITORY"
+        run: tools/release/check-api "$REPOSITORY"
         env:
           REPOSITORY: ${{ vars.RELEASE_REPOSITORY }}
       - if: failure()

@@ -37,12 +37,12 @@ jobs:
       - run: |
           snapshot=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
           find README.md docs -name '*.md' -exec sed -i "s/$snapshot/${GITHUB_REF_NAME#v}/g" {} +
-          site/build.js "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" "$BASE_PATH/"
+          docs/site/build.js "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" "$BASE_PATH/"
         env:
           BASE_PATH: ${{ steps.pages.outputs.base_path }}
       - uses: actions/upload-pages-artifact@7b1f4a764d45c48632c6b24a0339c27f5614fb0b # v4.0.0
         with:
-          path: site/target/html
+          path: docs/site/target/html
 
   release:
     needs: [ci, build-site]
@@ -60,7 +60,7 @@ jobs:
           [ -z "$PRIVATE_KEY" ] || gpg --batch --import <<< "$PRIVATE_KEY"
           unset PRIVATE_KEY
           key=$(gpg --list-secret-keys --with-colons | awk -F : '$1 == "sec" { print $5 }')
-          release/run --version "${GITHUB_REF_NAME#v}" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
+          tools/release/run --version "${GITHUB_REF_NAME#v}" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" \
             --site "$SITE" --developer "$DEVELOPER" --key "$key" --baseline "$REPOSITORY" \
             --to "${TARGET:?set the variable RELEASE_TARGET}" --to "$RUNNER_TEMP/repository"
         env:

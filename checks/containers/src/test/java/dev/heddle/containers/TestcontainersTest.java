@@ -48,7 +48,7 @@ class TestcontainersTest {
     @Test
     void version2RunsWithKafka() throws Exception {
         String output = heddle(13, "test With* NeedsDocker --executions 1",
-                VERSION_2 + File.pathSeparator + "../../kafka/target/heddle-kafka.jar");
+                VERSION_2 + File.pathSeparator + "../../services/kafka/target/heddle-kafka.jar");
         assertSays(output, REFUSALS);
         assertSays(output, "13 rejected, 8 passed", "SASL or TLS", "replaced the image apache/kafka:3.8.0 with Kafka");
     }

@@ -20,9 +20,9 @@ record BugTable(List<BugRow> rows, List<String> quick) {
     /** One search of a row. */
     record Attempt(BugRow row, int seed) {}
 
-    /** @param checkout the checkout under test, which is the value of the variable {@code heddle} */
-    static BugTable parse(String text, String checkout) {
-        Map<String, String> variables = new HashMap<>(Map.of("heddle", checkout));
+    /** @param kafka the path of heddle-kafka.jar in the checkout under test, for the variable {@code kafka} */
+    static BugTable parse(String text, String kafka) {
+        Map<String, String> variables = new HashMap<>(Map.of("kafka", kafka));
         List<BugRow> rows = new ArrayList<>();
         List<String> quick = new ArrayList<>();
         String directory = ".";

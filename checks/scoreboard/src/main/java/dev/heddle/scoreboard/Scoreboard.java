@@ -167,7 +167,10 @@ public final class Scoreboard {
     }
 
     private BugTable table(Path checkout) throws IOException {
-        return BugTable.parse(Files.readString(directory.resolve("bugs.txt")), checkout.toString());
+        // The baseline has this module at its top.
+        Path kafka = checkout.resolve(Files.exists(checkout.resolve("kafka/pom.xml")) ? "kafka" : "services/kafka");
+        return BugTable.parse(Files.readString(directory.resolve("bugs.txt")),
+                kafka.resolve("target/heddle-kafka.jar").toString());
     }
 
     private Path expected() {

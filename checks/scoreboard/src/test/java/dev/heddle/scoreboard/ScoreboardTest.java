@@ -23,12 +23,12 @@ class ScoreboardTest {
     private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
     private static final BugTable TABLE = BugTable.parse("""
             quick bug fixed
-            jar = ${heddle}/a.jar
+            jar = ${kafka}
             cd shop
             tuning bug safety,test-passes:AssertionError 100 fuzz Shop \\
                 --classpath=${jar}
             twin fixed - 10 fuzz Shop
-            """, "/old");
+            """, "/old/a.jar");
 
     @Test
     void rowHasItsDirectoryAndVariables() {

@@ -57,7 +57,7 @@ class ApiJarsTest {
                 .map(SourceTree.root()::relativize)
                 .filter(file -> file.toString().contains("main") && !file.startsWith("examples")
                         && !file.startsWith("raft-target") && !file.startsWith("tools/maven-plugin")
-                        && !file.startsWith("checks") && !file.startsWith("kafka") && !file.startsWith("services"))
+                        && !file.startsWith("checks") && !file.startsWith("services"))
                 .map(file -> simpleName(file.getFileName().toString()))
                 .collect(Collectors.toSet()));
         assertTrue(used.containsAll(Set.of("Scenario", "Property", "Heddle")), used.toString());

@@ -119,7 +119,7 @@ public final class KnownBugs {
     private List<Path> classPath(String version) throws IOException {
         if (version.startsWith("alpakka")) {
             try (Stream<Path> connector = Files.list(build.resolve(version))) {
-                Path brokers = build.resolve("../../../kafka/target/classes").normalize();
+                Path brokers = build.resolve("../../../services/kafka/target/classes").normalize();
                 return Stream.of(classPath(KnownBug.NEW).stream(), connector.sorted(), Stream.of(brokers))
                         .flatMap(entries -> entries)
                         .toList();

@@ -1,13 +1,13 @@
 #!/usr/bin/env node
-// Builds the site into site/target/html, and checks its links. See README.md in this folder.
+// Builds the site into docs/site/target/html, and checks its links. See README.md in this folder.
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { brokenLinksOf, filesBelow, linksOf, read, root } from './pages.js'
+import { allPages, brokenLinksOf, filesBelow, linksOf, read, root } from './pages.js'
 
-const PAGES = 'site/target/pages'
-const HTML = 'site/target/html'
-const API_SOURCES = ['api/src/main/java', 'runner/src/main/java', 'tools/junit/src/main/java', 'kafka/src/main/java',
+const PAGES = 'docs/site/target/pages'
+const HTML = 'docs/site/target/html'
+const API_SOURCES = ['api/src/main/java', 'runner/src/main/java', 'tools/junit/src/main/java', 'services/kafka/src/main/java',
   'services/postgres/src/main/java',
   'aspects/akka/src/main/java', 'aspects/pekko/target/generated-sources/pekko/main/java']
 const API_PACKAGES = ['', '.api', '.api.service', '.api.akka', '.api.pekko', '.api.kafka', '.api.postgres', '.junit']
@@ -19,7 +19,7 @@ function stop(code, message) {
 
 const [sources, base = '/'] = process.argv.slice(2)
 if (!/^https?:\/\//.test(sources) || !/^\/(.*\/)?$/.test(base)) {
-  stop(2, `usage: site/build.js SOURCES [BASE]
+  stop(2, `usage: docs/site/build.js SOURCES [BASE]
   SOURCES  the address of the repository's files, such as https://HOST/OWNER/NAME/blob/main
   BASE     the path of the site on its server, such as /heddle/ (default: /)`)
 }
@@ -71,13 +71,13 @@ function brokenLinksOfBuilt(page) {
 }
 
 process.chdir(root)
-fs.rmSync('site/target', { recursive: true, force: true })
-const pages = ['README.md', ...filesBelow('docs', '.md')]
+fs.rmSync('docs/site/target', { recursive: true, force: true })
+const pages = allPages()
 const images = filesBelow('docs', '.png')
 pages.forEach(page => stage(page, [...pages, ...images]))
 images.forEach(image => fs.cpSync(image, path.join(PAGES, image)))
-run('npm', ['ci', '--no-audit', '--no-fund'], 'site')
-run('npx', ['vitepress', 'build'], 'site')
+run('npm', ['ci', '--no-audit', '--no-fund'], 'docs/site')
+run('npx', ['vitepress', 'build'], 'docs/site')
 writeJavadoc()
 
 const built = filesBelow(HTML, '.html')

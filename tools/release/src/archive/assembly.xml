@@ -3,12 +3,12 @@
   <id>archive</id>
   <formats><format>tar.gz</format></formats>
   <files>
-    <file><source>../heddle</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
-    <file><source>../kafka/target/heddle-kafka.jar</source><outputDirectory>lib</outputDirectory></file>
-    <file><source>../services/postgres/target/heddle-postgres.jar</source><outputDirectory>lib</outputDirectory></file>
-    <file><source>../CHANGELOG.md</source></file>
-    <file><source>../LICENSE</source></file>
-    <file><source>../NOTICE</source></file>
+    <file><source>../../heddle</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
+    <file><source>../../services/kafka/target/heddle-kafka.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>../../services/postgres/target/heddle-postgres.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>../../CHANGELOG.md</source></file>
+    <file><source>../../LICENSE</source></file>
+    <file><source>../../NOTICE</source></file>
     <file><source>src/archive/README.txt</source><filtered>true</filtered></file>
   </files>
   <fileSets>

@@ -5,13 +5,13 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { blocksOf, brokenLinksOf, filesBelow, linksOf, proseOf, read, root } from './pages.js'
+import { allPages, blocksOf, brokenLinksOf, filesBelow, linksOf, proseOf, read, root } from './pages.js'
 
 const ATTRIBUTES = ['exit', 'file', 'from', 'in', 'installs', 'output', 'package', 'skip', 'slow']
 const DATA_LANGUAGES = ['diff', 'dockerfile', 'ebnf', 'hocon', 'json', 'properties', 'text', 'yaml']
 const COMMAND = /^(\$ |(\.\/)?(heddle [a-z-]|gradlew? )|(mvn|sbt|javac?) )/m
 const COMMAND_TIMEOUT_MILLIS = 30 * 60_000
-const CLASS_PATH = ['tools/cli/target/heddle-api.jar', 'tools/cli/target/heddle-api-pekko.jar', 'kafka/target/classes',
+const CLASS_PATH = ['tools/cli/target/heddle-api.jar', 'tools/cli/target/heddle-api-pekko.jar', 'services/kafka/target/classes',
   'examples/cluster/target/classes', 'examples/cluster/target/lib/*', 'examples/existing-tests/target/lib/*',
   'tools/cli/target/heddle.jar']
 const IMPORTS = ['dev.heddle', 'dev.heddle.api', 'dev.heddle.api.kafka', 'dev.heddle.api.pekko', 'dev.heddle.api.postgres',
@@ -100,7 +100,7 @@ function compile(blocks) {
     return write(path.join(work, 'java', block.place, `${name}.java`), sourceOf(block, name))
   })
   const javac = spawnSync('javac', ['-J-XX:TieredStopAtLevel=1', '-proc:none', '-encoding', 'UTF-8', '-Xlint:all,-path',
-    '-Werror', '-cp', CLASS_PATH.join(':'), '-d', path.join(work, 'classes'), 'site/Placeholders.java', ...files],
+    '-Werror', '-cp', CLASS_PATH.join(':'), '-d', path.join(work, 'classes'), 'docs/site/Placeholders.java', ...files],
   { cwd: root, encoding: 'utf8' })
   counts.compiled += files.length
   if (javac.status !== 0) fail('javac', javac.error ?? javac.stderr.replaceAll(`${work}/java/`, ''))
@@ -132,7 +132,7 @@ function run({ place, text, attributes }, folder) {
 /** Follows a page as a reader would, in a folder that looks like the checkout. */
 function follow(page) {
   const home = mirror(root, fs.mkdtempSync(path.join(work, 'page-')), ['.mvn', 'runs', 'target'])
-  fs.cpSync(path.join(root, 'site/projects'), home, { recursive: true })
+  fs.cpSync(path.join(root, 'docs/site/projects'), home, { recursive: true })
   let output = ''
   for (const block of blocksOf(page)) {
     const { file, slow, skip, from, installs } = block.attributes
@@ -180,7 +180,7 @@ function checkLinks(documentation) {
 }
 
 try {
-  const pages = [...new Set(['README.md', ...filesBelow('docs', '.md'), ...positionals])]
+  const pages = [...new Set([...allPages(), ...positionals])]
   const blocks = pages.flatMap(blocksOf)
   checkLinks(pages)
   checkOptions(pages)

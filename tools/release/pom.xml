@@ -7,6 +7,7 @@
     <groupId>dev.heddle</groupId>
     <artifactId>heddle-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>heddle</artifactId>
@@ -15,7 +16,7 @@
   <description>The command line with its completions, licences and bill of materials.</description>
 
   <properties>
-    <jars>${project.basedir}/../tools/cli/target</jars>
+    <jars>${project.basedir}/../cli/target</jars>
     <generated>${project.build.directory}/generated</generated>
   </properties>
 

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-export const root = path.resolve(fileURLToPath(import.meta.url), '../..')
+export const root = path.resolve(fileURLToPath(import.meta.url), '../../..')
 
 const FENCE = /^( *)(`{3,}|~{3,}) *(\S*)(.*)\n([^]*?)^ *\2 *$/gm
 const ATTRIBUTE = /([^\s=]+)(?:="([^"]*)"|=(\S+))?/g
@@ -20,6 +20,9 @@ export function filesBelow(folder, suffix) {
     })
     .sort()
 }
+
+/** Returns the pages of the site. */
+export const allPages = () => ['README.md', ...filesBelow('docs', '.md').filter(page => !page.startsWith('docs/site/'))]
 
 /** Returns the code blocks of a page. Their attributes are the words that follow the language. */
 export function blocksOf(page) {

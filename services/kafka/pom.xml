@@ -7,6 +7,7 @@
     <groupId>dev.heddle</groupId>
     <artifactId>heddle-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>heddle-kafka</artifactId>
   <name>Heddle: Kafka</name>

@@ -23,7 +23,7 @@ const MISTAKES = [
   [block('', 'mvn verify'), 'code in a block of text'],
   [block('sh skip', 'true'), 'needs a reason'],
   [block('sh fast', 'true'), "unknown attribute 'fast'"],
-  [block('text file=site/new', ''), 'would change the checkout'],
+  [block('text file=docs/site/new', ''), 'would change the checkout'],
 ]
 
 test('the check notices each kind of mistake', context => {
@@ -32,7 +32,7 @@ test('the check notices each kind of mistake', context => {
   const page = path.join(folder, 'page.md')
   fs.writeFileSync(page, MISTAKES.map(([markdown]) => markdown).join('\n\n'))
 
-  const { status, stdout } = spawnSync(path.join(root, 'site/check.js'), [page], { encoding: 'utf8' })
+  const { status, stdout } = spawnSync(path.join(root, 'docs/site/check.js'), [page], { encoding: 'utf8' })
 
   assert.equal(status, 1)
   MISTAKES.forEach(([, complaint]) => assert.ok(stdout.includes(complaint), `${complaint}\n${stdout}`))
