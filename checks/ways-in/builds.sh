@@ -84,7 +84,7 @@ check_gradle_guide() {
     expect 0 "$once" '1 test, in the fixed order: 1 passed'
     expect 0 "$once" '1 test, in the fixed order: 1 passed' 'Reusing configuration cache'
     expect 1 'gradle :empty:heddleTest' 'no test ran in Heddle'
-    expect 1 "HEDDLE_SEED=x $once" 'heddle.seed must be a number'
+    expect 1 "HEDDLE_SEED=x $once" 'HEDDLE_SEED must be a number'
     expect 1 "$once -Pjunit=4.11" 'Unsupported version of junit'
     expect 1 'gradle :vintage:heddleTest -Dheddle.executons=1' 'did you mean -Dheddle.executions'
     expect 1 'gradle :vintage:heddleTest --tests VisitsTest.unknown' 'no test was checked'

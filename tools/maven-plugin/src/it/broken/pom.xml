@@ -58,8 +58,10 @@
           <scenarios>
             <scenario>com.example.BrokenScenario</scenario>
           </scenarios>
-          <executions>50</executions>
-          <jobs>1</jobs>
+          <settings>
+            <executions>50</executions>
+            <jobs>1</jobs>
+          </settings>
         </configuration>
         <executions>
           <execution>

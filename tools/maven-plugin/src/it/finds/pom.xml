@@ -56,7 +56,9 @@
           <scenarios>
             <scenario>com.example.ShopScenario</scenario>
           </scenarios>
-          <jobs>1</jobs>
+          <settings>
+            <jobs>1</jobs>
+          </settings>
         </configuration>
         <executions>
           <execution>

@@ -29,8 +29,10 @@
           <scenarios>
             <scenario>com.example.GlassScenario</scenario>
           </scenarios>
-          <executions>50</executions>
-          <jobs>1</jobs>
+          <settings>
+            <executions>50</executions>
+            <jobs>1</jobs>
+          </settings>
         </configuration>
         <executions>
           <execution>

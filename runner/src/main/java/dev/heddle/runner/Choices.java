@@ -3,11 +3,8 @@ package dev.heddle.runner;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.schedule.Timing.Model;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.StrategyFactory;
@@ -15,20 +12,14 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 
-/** Finds strategies, timings and faults by their names. An unknown name is a {@link UsageException}. */
+/** Finds strategies, limits and faults by their names. An unknown name is a {@link UsageException}. */
 public final class Choices {
     private static final String ALL = "all";
     private static final String NONE = "none";
 
     private Choices() {}
-
-    /** Returns a random seed that is short enough to type. */
-    public static long freshSeed() {
-        return new Random().nextInt(1_000_000_000);
-    }
 
     /** Returns the named strategy, or the default for an empty name. Simulated time allows only the default. */
     public static StrategyFactory strategy(String name, Timing timing) {
@@ -39,43 +30,6 @@ public final class Choices {
                     + " order the messages; use the timing 'asynchronous', or the strategy '" + known.get(0) + "'");
         }
         return Strategies.all().get(index);
-    }
-
-    /** Returns the named timing, or the target's preference if name and latency are empty. */
-    public static Timing timing(String name, String latency, Target target) {
-        return name.isEmpty() && latency.isEmpty() ? target.preferences().timing() : timing(name, latency);
-    }
-
-    /**
-     * Returns a timing.
-     *
-     * @param name the name of a model; empty for simulated time
-     * @param latency a profile or range of latencies for simulated time; empty for the default
-     */
-    public static Timing timing(String name, String latency) {
-        Model model = name.isEmpty()
-                ? Model.SIMULATED
-                : Model.values()[Timing.ids().indexOf(Nearest.checked("timing", name, Timing.ids()))];
-        if (latency.isEmpty()) {
-            return new Timing(model, Latency.DATACENTER);
-        } else if (model != Model.SIMULATED) {
-            throw new UsageException(
-                    "the latency '" + latency + "' has no effect with the timing '" + name + "'; leave one out");
-        }
-        try {
-            return new Timing(model, Latency.parse(latency));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(e.getMessage(), e);
-        }
-    }
-
-    /** Returns the date at which the clocks begin, or null for an empty text, which leaves the date to the target. */
-    public static StartDate beginsAt(String text) {
-        try {
-            return text.isEmpty() ? null : StartDate.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(e.getMessage(), e);
-        }
     }
 
     /**

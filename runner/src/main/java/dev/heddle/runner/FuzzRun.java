@@ -48,14 +48,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      */
     public record Plan(
             CampaignOptions campaign, boolean coverage, MinimizerOptions minimizing, Distribution distribution,
-            Set<String> accepted) {
-        /** @param minimizeNanos the time limit for minimizing each find, or 0 to keep finds as they are */
-        public Plan(CampaignOptions campaign, boolean coverage, long minimizeNanos, Distribution distribution) {
-            this(campaign, coverage, minimizeNanos == 0 ? null
-                    : new MinimizerOptions(campaign.jobs(), MinimizerOptions.QUICK_REPLAYS, minimizeNanos),
-                    distribution, Set.of());
-        }
-    }
+            Set<String> accepted) {}
 
     /** Runs the search to its end. */
     public FuzzResult run() {

@@ -94,12 +94,13 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         }
     }
 
-    /** Refuses a number of nodes that the target ignores. */
-    public void checkNodes(int asked) {
+    /** Refuses a number of nodes that the target ignores, and names the setting that has asked for it. */
+    public void checkNodes(String setting, int asked) {
         List<String> nodes = target.nodes();
         if (nodes.size() != asked && nodes.equals(nodesOf(header.withNodes(asked + 1)))) {
-            throw new UsageException("--nodes " + asked + ": " + header.target() + " always has "
-                    + Quantity.of(nodes.size(), "node") + " (" + String.join(", ", nodes) + "); leave --nodes out");
+            throw new UsageException(setting + " " + asked + ": " + header.target() + " always has "
+                    + Quantity.of(nodes.size(), "node") + " (" + String.join(", ", nodes) + "); leave " + setting
+                    + " out");
         }
     }
 

@@ -12,7 +12,8 @@ public record Share(int number, int of) {
         String[] parts = text.split("/");
         boolean valid = text.matches("[1-9][0-9]{0,5}/[1-9][0-9]{0,5}");
         if (!valid || Integer.parseInt(parts[0]) > Integer.parseInt(parts[1])) {
-            throw new UsageException("--share '" + text + "' must be of the form K/N, from 1/N to N/N, as in 3/20");
+            throw new UsageException(
+                    "the share '" + text + "' must be of the form K/N, from 1/N to N/N, as in 3/20");
         }
         return new Share(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
     }

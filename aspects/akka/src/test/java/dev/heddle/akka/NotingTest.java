@@ -78,7 +78,7 @@ class NotingTest {
 
                 """.formatted(Losses.class.getName(), method) + events);
         String story = assertThrows(AssertionError.class,
-                () -> Heddle.settings().schedule(file.toString()).check(scenario)).getMessage();
+                () -> Heddle.settings().schedule(file).check(scenario)).getMessage();
         assertTrue(Pattern.compile(fact).matcher(story).find(), story);
     }
 }

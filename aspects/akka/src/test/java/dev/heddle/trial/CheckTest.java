@@ -12,7 +12,10 @@ import dev.heddle.Heddle;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.check.CallingTest;
 import dev.heddle.runner.check.CheckSettings;
+import dev.heddle.runner.check.ScenarioName;
+import dev.heddle.runner.check.TestCase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,23 +73,25 @@ class CheckTest {
     @Test
     void theScheduleOfAnotherScenarioDoesNotMakeACheckPass(@TempDir Path folder) throws IOException {
         String other = scheduleOf("full", folder).toString();
-        CheckSettings ofBuild = new CheckSettings().executions(20).overriddenBy(Map.of("heddle.schedule", other)::get);
+        List<TestCase> cases = new CheckSettings().set("executions", 20).cases(
+                new ScenarioName(CheckTest.class.getName(), "overflowing"), CheckTest.class,
+                CallingTest.ofMethod(CheckTest.class.getName(), "overflowing"), Map.of("heddle.schedule", other)::get);
 
-        String violation = assertThrows(AssertionError.class, () -> ofBuild.check(CheckTest::overflowing)).getMessage();
+        String violation = assertThrows(AssertionError.class, () -> cases.forEach(TestCase::run)).getMessage();
         assertTrue(violation.startsWith("spills violated"), violation);
         String refusal = assertThrows(RuntimeException.class,
-                () -> Heddle.settings().schedule(other).check(CheckTest::overflowing)).getMessage();
+                () -> Heddle.settings().schedule(Path.of(other)).check(CheckTest::overflowing)).getMessage();
         assertTrue(refusal.contains("but this test checks"), refusal);
     }
 
     @Test
     void aScheduleThatBelongsToNoScenarioIsReported(@TempDir Path corpus) throws IOException {
         scheduleOf("overflowing", corpus);
-        Heddle.settings().executions(5).corpus(corpus.toString()).check(CheckTest::full);
+        Heddle.settings().executions(5).corpus(corpus).check(CheckTest::full);
 
         scheduleOf("renamed", corpus);
         String message = assertThrows(RuntimeException.class,
-                () -> Heddle.settings().executions(5).corpus(corpus.toString()).check(CheckTest::full)).getMessage();
+                () -> Heddle.settings().executions(5).corpus(corpus).check(CheckTest::full)).getMessage();
         assertTrue(message.contains("renamed.schedule is never replayed"), message);
     }
 
@@ -115,10 +120,12 @@ class CheckTest {
 
     @Test
     void reportsAFindWhenTheTimeForMinimizingIsUp() {
-        String message = assertThrows(AssertionError.class, () -> Heddle.settings().minimizeTime("1ms").check(() -> {
-            var glass = node("glass", n -> new Glass(true, false));
-            return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills", s -> s.of(glass).drops() > 3);
-        })).getMessage();
+        String message = assertThrows(AssertionError.class,
+                () -> Heddle.settings().minimizeTime(Duration.ofMillis(1)).check(() -> {
+                    var glass = node("glass", n -> new Glass(true, false));
+                    return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills",
+                            s -> s.of(glass).drops() > 3);
+                })).getMessage();
         assertTrue(message.startsWith("spills violated") && message.contains("(time limit reached)"), message);
     }
 
@@ -134,7 +141,7 @@ class CheckTest {
         UsageException ofScenario = assertThrows(UsageException.class, () -> Heddle.check(() -> full().clients(0)));
         assertEquals("clients must be positive, was 0", ofScenario.getMessage());
         UsageException ofSettings = assertThrows(
-                UsageException.class, () -> Heddle.settings().network("upd").check(CheckTest::full));
+                UsageException.class, () -> Heddle.settings().set("network", "upd").check(CheckTest::full));
         for (UsageException mistake : List.of(ofScenario, ofSettings)) {
             assertEquals(List.of(CheckTest.class.getName()), Stream.of(mistake.getStackTrace())
                     .map(StackTraceElement::getClassName)
@@ -192,8 +199,9 @@ class CheckTest {
 
     @Test
     void simulatesTheGivenLatencies() throws IOException {
-        assertThrows(AssertionError.class, () -> Heddle.settings().latency("1s..2s").check(
-                () -> full().never("runs", s -> true)));
+        assertThrows(AssertionError.class,
+                () -> Heddle.settings().latency(Duration.ofSeconds(1), Duration.ofSeconds(2)).check(
+                        () -> full().never("runs", s -> true)));
         assertTrue(Files.readString(Path.of(
                 "target/heddle", CheckTest.class.getName() + ".simulatesTheGivenLatencies", "found.schedule"))
                 .contains("timing: simulated 1000000us..2000000us"));

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.heddle.api.LatencyProfile;
+import dev.heddle.api.TimingModel;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.junit.HeddleTest;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
@@ -84,7 +87,7 @@ class HeddleTestTest {
     }
 
     static class Timed {
-        @HeddleTest(value = GlassScenario.class, time = "soon")
+        @HeddleTest(value = GlassScenario.class, settings = "time=soon")
         void neverSpills() {}
     }
 
@@ -94,7 +97,8 @@ class HeddleTestTest {
     }
 
     static class Distant {
-        @HeddleTest(value = GlassScenario.class, bugs = "spills", latency = "wan", corpus = "src/test/nowhere")
+        @HeddleTest(value = GlassScenario.class, bugs = "spills", latency = LatencyProfile.WAN,
+                corpus = "src/test/nowhere")
         void neverSpills() {}
     }
 
@@ -104,7 +108,12 @@ class HeddleTestTest {
     }
 
     static class Timeless {
-        @HeddleTest(value = GlassScenario.class, time = "0s")
+        @HeddleTest(value = GlassScenario.class, timeSeconds = -1)
+        void neverSpills() {}
+    }
+
+    static class InRounds {
+        @HeddleTest(value = GlassScenario.class, timing = TimingModel.ASYNCHRONOUS, settings = "rounds=2")
         void neverSpills() {}
     }
 
@@ -223,6 +232,16 @@ class HeddleTestTest {
     }
 
     @Test
+    void anySettingCanBeInTheAnnotationOrAProperty(@TempDir Path folder) {
+        assertHas(only(run(InRounds.class)), TestExecutionResult.Status.FAILED, "rounds needs simulated time");
+        assertHas(only(run(Holds.class, Map.of("heddle.bugs", "spills"))), TestExecutionResult.Status.FAILED,
+                "never-spills violated");
+        Path missing = folder.resolve("known.txt");
+        assertHas(only(run(Holds.class, Map.of("heddle.accept", missing.toString()))),
+                TestExecutionResult.Status.FAILED, "heddle.accept: cannot read " + missing);
+    }
+
+    @Test
     void faultsCanBeAProperty() {
         assertHas(only(run(Holds.class, Map.of("heddle.faults", "crash,partiton"))), TestExecutionResult.Status.FAILED,
                 "unknown fault 'partiton'; did you mean partition?");
@@ -297,10 +316,10 @@ class HeddleTestTest {
 
     @Test
     void misconfiguredTestFailsAsAWhole() {
-        for (Map.Entry<String, Class<?>> test : Map.of("soon", Timed.class, "0s", Timeless.class).entrySet()) {
+        for (Map.Entry<String, Class<?>> test : Map.of("soon", Timed.class, "-1s", Timeless.class).entrySet()) {
             List<String> messages = EngineTestKit.engine("junit-jupiter").selectors(selectClass(test.getValue()))
                     .execute().containerEvents().failed().stream().map(event -> said(event).message()).toList();
-            assertEquals(List.of("invalid time '" + test.getKey()
+            assertEquals(List.of("time must be a duration, was '" + test.getKey()
                     + "'; write a positive number and a unit: 500ms, 30s, 5m or 1h"), messages);
         }
     }

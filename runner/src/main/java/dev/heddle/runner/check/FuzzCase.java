@@ -1,6 +1,5 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.runner.Distribution;
 import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.FuzzRun;
@@ -10,10 +9,13 @@ import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.overview.CampaignFile;
+import dev.heddle.runner.settings.SearchSettings;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 
 /** Runs random executions of the scenario. A violation is saved, verified and minimized. */
-record FuzzCase(CheckSettings check, ScenarioName scenario, LoadedScenario loaded,
+record FuzzCase(SearchSettings settings, ScenarioName scenario, LoadedScenario loaded,
         CallingTest test) implements Runnable {
     @Override
     public void run() {
@@ -25,13 +27,14 @@ record FuzzCase(CheckSettings check, ScenarioName scenario, LoadedScenario loade
     }
 
     private CaseResult search(TargetSource source, TestLog log) {
-        ResolvedTarget target = check.open(source, scenario);
-        CampaignOptions options = check.campaign(target);
+        SettingValues values = settings.values();
+        ResolvedTarget target =
+                settings.complete(CheckSettings.open(source, settings.header(scenario.id(), values.seed())));
+        FuzzRun.Plan plan = settings.plan(target, false, Distribution.NONE);
         RunContext context = new RunContext(log, RunControl.NONE, new FreshLoaderVerifier(loaded, test));
-        RunFiles files = RunFiles.in(folder(), options.header(), log::note);
-        FuzzRun.Plan plan = new FuzzRun.Plan(options, false, check.minimizeNanos(), Distribution.NONE);
+        RunFiles files = RunFiles.in(folder(), target.header(), log::note);
         FuzzResult result = new FuzzRun(context, target, files, plan).run();
-        CaseResult judged = new SearchJudge(check.corpus(), false, test::replay)
+        CaseResult judged = new SearchJudge(values.get(Settings.CORPUS), values.get(Settings.KEEP), test::replay)
                 .judge(result, target, new CampaignFile(result).saveIn(files));
         return result.report() == null || result.primary().isEmpty() ? judged : judged.shownIn(result.report());
     }

@@ -78,8 +78,9 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
                     List.of("the schedule: " + find.schedule()));
         }
         what.add("  " + length(find));
-        return CaseResult.failed(what, find.story().body(),
-                nextSteps(find.shortest(), CorpusPlace.name(scenario.type(), violation.invariant(), seed)));
+        List<String> nextSteps = new ArrayList<>(keeping(find, target));
+        nextSteps.addAll(CaseResult.replaying(replay.apply(find.shortest())));
+        return CaseResult.failed(what, find.story().body(), nextSteps);
     }
 
     private static String length(SavedFind find) {
@@ -94,16 +95,15 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
         return "not minimized" + (refused ? ": " + find.minimized().refusal().message() : "");
     }
 
-    /** Returns the instructions for keeping a schedule and for replaying it. */
-    private List<String> nextSteps(Path file, String name) {
-        List<String> lines = new ArrayList<>();
+    /** Keeps a replayable find in the corpus, or says how to. Returns the lines for the user. */
+    public List<String> keeping(SavedFind find, ResolvedTarget target) {
+        String name = CorpusPlace.name(ScenarioName.parse(target.header().target()).type(),
+                find.shortestViolation().invariant(), target.header().seed());
         try {
-            lines.addAll(keeping(file, CorpusPlace.of(corpus, name, Files.readString(file))));
+            return keeping(find.shortest(), CorpusPlace.of(corpus, name, Files.readString(find.shortest())));
         } catch (IOException e) {
-            lines.add("cannot use the corpus " + corpus + ": " + FileErrors.words(e));
+            return List.of("cannot use the corpus " + corpus + ": " + FileErrors.words(e));
         }
-        lines.addAll(CaseResult.replaying(replay.apply(file)));
-        return lines;
     }
 
     /** Copies a schedule into the corpus, or returns the command that does. Neither replaces an existing file. */

@@ -88,8 +88,10 @@ public record RegressionTest(ScheduleFile file, Path corpus) {
         String type = header.target().substring(dot + 1).replace('$', '.') + ".class";
         String path = corpus.toString().replace('\\', '/');
         String options = "";
+        String imports = "";
         if (header.network() != NetworkKind.FIFO) {
-            options += ", network = \"" + header.network().id() + "\"";
+            options += ", network = NetworkModel." + header.network().name();
+            imports = "import dev.heddle.api.NetworkModel;\n";
         }
         if (!path.equals("src/test/heddle")) {
             options += ", corpus = \"" + path + "\"";
@@ -98,13 +100,13 @@ public record RegressionTest(ScheduleFile file, Path corpus) {
         return """
                 package %s;
 
-                import dev.heddle.junit.HeddleTest;
+                %simport dev.heddle.junit.HeddleTest;
 
                 /** Replays the schedules of %s that are about the scenario, then fuzzes it. */
                 class %s {
                     @HeddleTest(%s)
                     void holds() {}
                 }
-                """.formatted(header.target().substring(0, dot), path, simpleName(testClass()), arguments);
+                """.formatted(header.target().substring(0, dot), imports, path, simpleName(testClass()), arguments);
     }
 }

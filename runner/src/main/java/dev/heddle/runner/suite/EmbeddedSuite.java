@@ -1,18 +1,17 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.fuzz.Durations;
-import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.runner.Choices;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.BuildTool;
 import dev.heddle.runner.check.CallingTest;
-import dev.heddle.runner.check.PropertyNames;
 import dev.heddle.runner.check.TestLog;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.settings.BuildProperties;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.verdict.Verdict;
 import java.lang.ref.Cleaner;
 import java.nio.file.Path;
@@ -34,10 +33,8 @@ import java.util.stream.Stream;
 /**
  * Runs existing tests within the JVM of a build tool or an IDE, so that breakpoints work.
  *
- * <p>The properties {@code heddle.executions}, {@code time}, {@code seed}, {@code beginsAt}, {@code jobs},
- * {@code share}, {@code writeKnownFlaky}, {@code acceptUnsupported} and {@code schedule}, or their environment
- * variables, have the meaning of the options of {@code heddle test}. A build that runs Heddle in a task of its own sets
- * {@code heddle.testCommand} to the command that runs the class {@code %s} in that task.
+ * <p>It reads the {@link Settings} from properties and environment variables. A build that runs Heddle in a task of its
+ * own sets {@code heddle.testCommand} to the command that runs the class {@code %s} in that task.
  */
 public final class EmbeddedSuite {
     /** The setting that accepts unsupported tests. */
@@ -90,14 +87,14 @@ public final class EmbeddedSuite {
     /** Like {@link #judge}, but does not run accepted unsupported tests without Heddle. */
     public static List<TestVerdict> simulate(
             Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
-        return simulate(Map.of(type, tests), executions, new Settings(settings).ofSingle(type),
+        return simulate(Map.of(type, tests), executions, new Build(settings).ofSingle(type),
                 new SuiteRun.Verdicts() {});
     }
 
     /** Returns true if a class belongs to another part of the run, or if only one schedule is to be replayed. */
     public static boolean leavesOutTests(Class<?> type, UnaryOperator<String> properties) {
-        Settings settings = new Settings(properties);
-        return settings.get("schedule").isPresent() || !settings.isInShare(type);
+        Build build = new Build(properties);
+        return build.settings.has(Settings.SCHEDULE) || !build.isInShare(type);
     }
 
     /**
@@ -113,7 +110,7 @@ public final class EmbeddedSuite {
         classes.keySet().forEach(type -> results.put(type, new CompletableFuture<>()));
         Thread suite = new Thread(() -> {
             try {
-                judgeAndSave(classes, new Settings(settings), (type, verdicts) -> results.get(type).complete(verdicts));
+                judgeAndSave(classes, new Build(settings), (type, verdicts) -> results.get(type).complete(verdicts));
             } catch (RuntimeException | Error e) {
                 results.values().forEach(future -> future.completeExceptionally(e));
             }
@@ -129,16 +126,16 @@ public final class EmbeddedSuite {
 
     /** @param receiver gets the verdicts of each class at least once */
     private static void judgeAndSave(
-            Map<Class<?>, List<String>> classes, Settings settings, BiConsumer<Class<?>, List<TestVerdict>> receiver) {
+            Map<Class<?>, List<String>> classes, Build build, BiConsumer<Class<?>, List<TestVerdict>> receiver) {
         Map<String, Class<?>> own = new TreeMap<>();
-        classes.keySet().stream().filter(settings::isInShare).forEach(type -> own.put(type.getName(), type));
+        classes.keySet().stream().filter(build::isInShare).forEach(type -> own.put(type.getName(), type));
         boolean saves = !classes.isEmpty();
-        BuildFolder folder = settings.folder();
+        BuildFolder folder = build.folder();
         if (saves) {
-            folder.begin(settings.share(), own.keySet());
+            folder.begin(build.share(), own.keySet());
         }
         Map<String, List<TestVerdict>> judged = new TreeMap<>();
-        simulate(classes, OrderPlan.EXECUTIONS, settings, new SuiteRun.Verdicts() {
+        simulate(classes, OrderPlan.EXECUTIONS, build, new SuiteRun.Verdicts() {
             @Override
             public void ofClass(String className, List<TestVerdict> verdicts) {
                 Class<?> type = own.get(className);
@@ -150,27 +147,27 @@ public final class EmbeddedSuite {
             }
         });
         if (saves) {
-            folder.save(settings.share(), judged).ifPresent(TestLog::print);
+            folder.save(build.share(), judged).ifPresent(TestLog::print);
         }
         classes.keySet().forEach(type -> receiver.accept(type, judged.getOrDefault(type.getName(), List.of())));
     }
 
     private static List<TestVerdict> simulate(
-            Map<Class<?>, List<String>> classes, int executions, Settings settings, SuiteRun.Verdicts receiver) {
+            Map<Class<?>, List<String>> classes, int executions, Build build, SuiteRun.Verdicts receiver) {
         if (classes.isEmpty()) {
             return List.of();
         }
         Class<?> first = classes.keySet().iterator().next();
-        SuiteOptions options = options(classes.keySet(), executions, settings);
-        List<TestSelection> selected = classes.keySet().stream().filter(settings::isInShare)
+        SuiteOptions options = options(classes.keySet(), executions, build);
+        List<TestSelection> selected = classes.keySet().stream().filter(build::isInShare)
                 .map(type -> new TestSelection(type.getName(), classes.get(type))).toList();
         Queue<TestExecutor> idle = IDLE.computeIfAbsent(first.getClassLoader(), EmbeddedSuite::closedWith);
         try (TestLog log = new TestLog(classes.size() == 1 ? first.getSimpleName() : "tests", "starting")) {
             List<TestVerdict> verdicts = new SuiteRun(options, log, RunControl.NONE, idle)
-                    .acceptingUnsupported(settings.isOn("acceptUnsupported"))
-                    .run(selected, settings.positive("jobs", Runtime.getRuntime().availableProcessors()), receiver);
+                    .acceptingUnsupported(build.acceptsUnsupported())
+                    .run(selected, build.settings.jobs(), receiver);
             if (options.known().growing()) {
-                log.note(settings.folder().update(options.known(), verdicts));
+                log.note(build.folder().update(options.known(), verdicts));
             }
             return verdicts;
         }
@@ -190,11 +187,11 @@ public final class EmbeddedSuite {
      */
     public static Optional<AssertionError> failureOfRun(
             List<TestVerdict> reported, List<TestVerdict> unreported, UnaryOperator<String> properties) {
-        Settings settings = new Settings(properties);
+        Build build = new Build(properties);
         List<TestVerdict> others =
-                unreported.stream().map(one -> one.accepting(settings.isOn("acceptUnsupported"))).toList();
+                unreported.stream().map(one -> one.accepting(build.acceptsUnsupported())).toList();
         Verdict verdict = new SuiteReports(Stream.concat(reported.stream(), others.stream()).toList(),
-                settings.folder().path()).verdict(settings.share().isShard(), ACCEPT);
+                build.folder().path()).verdict(build.share().isShard(), ACCEPT);
         return verdict.passed() || reported.stream().anyMatch(TestVerdict::failsBuild)
                 ? Optional.empty()
                 : Optional.of(error(
@@ -222,88 +219,58 @@ public final class EmbeddedSuite {
         return error;
     }
 
-    private static SuiteOptions options(Set<Class<?>> classes, int executions, Settings settings) {
-        PropertyNames.requireKnown(System.getProperties().stringPropertyNames(), System.getenv().keySet());
-        long seed = settings.get("seed")
-                .map(text -> text.equals("fresh") ? Choices.freshSeed() : PropertyNames.number("heddle.seed", text))
-                .orElse(1L);
-        Optional<Schedule> only = settings.get("schedule").map(SuiteOptions::read);
-        long nanos = settings.get("time").map(text -> Durations.nanos(text).orElseThrow(
-                () -> new UsageException("invalid duration '" + text + "' for heddle.time; " + Durations.FORM)))
-                .orElse(OrderPlan.UNTIMED);
-        int orders = settings.positive("executions", nanos == OrderPlan.UNTIMED ? executions : Integer.MAX_VALUE);
-        OrderPlan plan = new OrderPlan(
-                seed, Choices.beginsAt(settings.get("beginsAt").orElse("")), only.isPresent() ? 0 : orders, nanos);
-        Path corpus = Path.of(SuiteOptions.CORPUS);
-        KnownFlaky known = only.isPresent() ? KnownFlaky.NONE
-                : KnownFlaky.read(corpus,
-                        settings.isOn("writeKnownFlaky"));
-        return new SuiteOptions(TestClasses.of(classes.iterator().next()), plan,
-                only.map(List::of).orElseGet(() -> SuiteOptions.corpus(corpus)), known,
-                settings.folder().path(), file -> replayCommand(file, classes, settings));
+    private static SuiteOptions options(Set<Class<?>> classes, int executions, Build build) {
+        return SuiteOptions.of(TestClasses.of(classes.iterator().next()),
+                SettingValues.NONE.with(Settings.EXECUTIONS, executions).overriddenBy(build.settings),
+                build.folder().path(), file -> replayCommand(file, classes, build));
     }
 
-    private static String replayCommand(Path schedule, Set<Class<?>> classes, Settings settings) {
+    private static String replayCommand(Path schedule, Set<Class<?>> classes, Build build) {
         // Build tools select a nested class by its binary name, but the name of its folder has only dots.
         String folder = schedule.getParent().getFileName().toString();
         String testClass = classes.stream().map(Class::getName).filter(name -> name.replace('$', '.').equals(folder))
                 .findFirst().orElse(folder);
-        return settings.get("testCommand")
+        return build.testCommand
                 .map(command -> "HEDDLE_SCHEDULE=" + Launch.quoted(schedule.toString()) + " "
                         + command.replace("%s", testClass))
                 .orElseGet(() -> BuildTool.present().replay(testClass, "*", schedule));
     }
 
-    /**
-     * @param properties returns the value of a property, or null
-     * @param ignored the names of the settings that do not apply
-     */
-    private record Settings(UnaryOperator<String> properties, Set<String> ignored) {
-        Settings(UnaryOperator<String> properties) {
-            this(properties, Set.of());
+    /** @param testCommand the value of {@code heddle.testCommand} */
+    private record Build(SettingValues settings, Optional<String> testCommand) {
+        /** @param properties returns the value of a property, or null */
+        Build(UnaryOperator<String> properties) {
+            this(BuildProperties.ofThisJvm(properties), Optional.ofNullable(properties.apply("heddle.testCommand")));
         }
 
         /**
          * Returns the settings for a class that replaces its ordinary run. It would pass without running if it waited
          * for the schedule of another class.
          */
-        Settings ofSingle(Class<?> type) {
-            boolean foreign = get("schedule").map(file -> ScheduleFile.read(file).schedule())
+        Build ofSingle(Class<?> type) {
+            boolean foreign = settings.find(Settings.SCHEDULE)
+                    .map(file -> ScheduleFile.read(file.toString()).schedule())
                     .filter(schedule -> !TestSource.names(schedule.header().target())
                             || !SuiteOptions.subject(schedule).className().equals(type.getName()))
                     .isPresent();
-            return foreign ? new Settings(properties, Set.of("schedule")) : this;
+            return foreign ? new Build(settings.without(Settings.SCHEDULE), testCommand) : this;
         }
 
-        boolean isOn(String name) {
-            String value = get(name).orElse("false");
-            if (!value.matches("true|false|")) {
-                throw new UsageException("heddle." + name + " must be true or false, was '" + value + "'");
-            }
-            return !value.equals("false");
-        }
-        /** @param name the name of a property without {@code heddle.} */
-        Optional<String> get(String name) {
-            return PropertyNames.setting("heddle." + name, properties, System.getenv())
-                    .filter(any -> !ignored.contains(name));
+        boolean acceptsUnsupported() {
+            return settings.get(Settings.ACCEPT_UNSUPPORTED);
         }
 
         BuildFolder folder() {
-            return BuildFolder.present(get("testCommand").orElse(""));
+            return BuildFolder.present(testCommand.orElse(""));
         }
 
         Share share() {
-            return get("share").map(Share::parse).orElse(Share.WHOLE);
+            return settings.find(Settings.SHARE).orElse(Share.WHOLE);
         }
 
         boolean isInShare(Class<?> type) {
             // This JVM may see only some classes of the build, so the part of a class must not depend on the others.
             return !share().select(List.of(type.getName())).isEmpty();
-        }
-
-        int positive(String name, int usual) {
-            return UsageException.requirePositive("heddle." + name,
-                    get(name).map(text -> (int) PropertyNames.number("heddle." + name, text)).orElse(usual));
         }
     }
 }

@@ -5,8 +5,11 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.Corpus;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -20,15 +23,25 @@ import java.util.stream.Stream;
 public record SuiteOptions(
         TestClasses classes, OrderPlan plan, List<Schedule> kept, KnownFlaky known, Path out,
         Function<Path, String> replayCommand) {
-    /** The default folder of kept schedules. */
-    public static final String CORPUS = "src/test/heddle";
-
     public SuiteOptions {
         kept = Stream.concat(kept.stream(), known.schedules().stream()).toList();
     }
 
+    /** Returns the options that follow from a user's settings. */
+    public static SuiteOptions of(
+            TestClasses classes, SettingValues values, Path out, Function<Path, String> replayCommand) {
+        Optional<Schedule> only = values.find(Settings.SCHEDULE).map(file -> read(file.toString()));
+        long executions = values.withDefaultLimit(Settings.EXECUTIONS, OrderPlan.EXECUTIONS).limit(Settings.EXECUTIONS);
+        OrderPlan plan = new OrderPlan(values.seed(), values.find(Settings.BEGINS_AT).orElse(null),
+                only.isPresent() ? 0 : (int) Math.min(executions, Integer.MAX_VALUE), values.limit(Settings.TIME));
+        Path corpus = values.get(Settings.CORPUS);
+        return new SuiteOptions(classes, plan, only.map(List::of).orElseGet(() -> corpus(corpus)),
+                only.isPresent() ? KnownFlaky.NONE : KnownFlaky.read(corpus, values.get(Settings.WRITE_KNOWN_FLAKY)),
+                out, replayCommand);
+    }
+
     /** Returns the schedules of tests in a folder, which need not exist. */
-    public static List<Schedule> corpus(Path folder) {
+    private static List<Schedule> corpus(Path folder) {
         return new Corpus(folder, TestSource::names).schedules().stream()
                 .map(file -> ScheduleFile.read(file.toString()).schedule())
                 .filter(schedule -> TestSource.names(schedule.header().target())).toList();
@@ -39,7 +52,7 @@ public record SuiteOptions(
      *
      * @throws UsageException if the file is unreadable or belongs to a scenario
      */
-    public static Schedule read(String file) {
+    private static Schedule read(String file) {
         Schedule schedule = ScheduleFile.read(file).schedule();
         if (!TestSource.names(schedule.header().target())) {
             throw new UsageException(file + " is a schedule of the scenario " + schedule.header().target()

@@ -1,19 +1,22 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.SearchOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.audit.TraceComparison.Difference;
+import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.runner.UsageException;
 import dev.heddle.runner.audit.Audit;
 import dev.heddle.runner.audit.AuditPlan;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.settings.SearchSettings;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +29,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "audit",
         description = "Repeat executions with new actor systems and in other JVMs (other hash codes, iteration orders,"
-                + " locales, time zones, compilers), and name the first difference.")
+                + " locales, time zones, compilers), and name the first difference. Runs "
+                + AuditCommand.DEFAULT_EXECUTIONS + " executions by default.")
 final class AuditCommand extends Subcommand {
-    private static final int DEFAULT_EXECUTIONS = 20;
+    static final int DEFAULT_EXECUTIONS = 20;
 
     @Parameters(paramLabel = "TARGET|SCHEDULE", description = "A target, or a saved schedule.")
     private String subject;
@@ -36,39 +40,39 @@ final class AuditCommand extends Subcommand {
     @Mixin
     private TargetOptions configuration;
 
-    @Mixin
-    private SearchOptions search;
-
-    @Option(
-            names = "--executions",
-            paramLabel = "N",
-            description = "The number of executions, or replays of the schedule (default: " + DEFAULT_EXECUTIONS
-                    + ").")
-    private int executions = DEFAULT_EXECUTIONS;
-
     @Option(
             names = "--record",
             paramLabel = "FILE",
             description = "Only record the executions to a file.")
     private Path record;
 
+    private int executions;
+
+    AuditCommand() {
+        super(Settings.about(Setting.Topic.TARGET, Setting.Topic.EXECUTION, Setting.Topic.CHECKS), Settings.SEED,
+                Settings.EXECUTIONS);
+    }
+
     @Override
     public Integer call() throws Exception {
-        UsageException.requirePositive("--executions", executions);
-        Schedule schedule = configuration.schedule(subject, environment().catalog().names());
-        Header asked = search.checks()
-                .in(schedule == null
-                        ? configuration.header(subject, search.seed(environment().seed()))
-                        : schedule.header());
+        SettingValues values = settings();
+        SearchSettings search = new SearchSettings(values);
+        executions = (int) Math.min(Integer.MAX_VALUE,
+                values.withDefaultLimit(Settings.EXECUTIONS, DEFAULT_EXECUTIONS).get(Settings.EXECUTIONS));
+        Schedule schedule = configuration.schedule(subject, environment().catalog().names(), values);
+        Header asked = schedule == null
+                ? configuration.header(subject, values.find(Settings.SEED).orElse(environment().seed()), values)
+                : search.withChecks(schedule.header());
         if (schedule == null) {
-            output().seed(asked.seed(), search.seedGiven());
+            output().seed(asked.seed(), values.has(Settings.SEED));
         }
         try (ResolvedTarget opened = schedule == null
-                ? environment().open(asked, configuration)
+                ? environment().open(asked, configuration.classPath(), values)
                 : environment().open(asked, configuration.classPath())) {
             Header header = opened.header();
-            AuditPlan plan = new AuditPlan(opened, schedule, search.runOptions(header, opened.target()),
-                    search.strategy(header.timing()), search.settings(opened.target(), header), executions);
+            CampaignOptions options = search.campaign(opened);
+            AuditPlan plan =
+                    new AuditPlan(opened, schedule, options.run(), options.strategy(), options.settings(), executions);
             status().begins(record == null ? "recording and comparing executions" : "recording executions");
             if (record != null) {
                 return recordOnly(plan);

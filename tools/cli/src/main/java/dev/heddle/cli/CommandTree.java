@@ -44,7 +44,7 @@ final class CommandTree implements Runnable {
         COMMANDS.put("minimize", () -> Output.withOptions(new MinimizeCommand()));
         COMMANDS.put("debug", () -> Output.withOptions(new DebugCommand()));
         COMMANDS.put("report", () -> Output.withOptions(new ReportCommand()));
-        COMMANDS.put("export", ExportCommand::new);
+        COMMANDS.put("export", () -> new ExportCommand().parser());
         COMMANDS.put("audit", () -> Output.withOptions(new AuditCommand()));
         COMMANDS.put("list", () -> Output.withOptions(new ListCommand()));
         COMMANDS.put(COMPLETION, AutoComplete.GenerateCompletion::new);

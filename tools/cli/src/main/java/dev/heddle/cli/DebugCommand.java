@@ -1,7 +1,6 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.console.TerminalConsole;
-import dev.heddle.cli.option.InvariantOption;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
@@ -21,6 +20,9 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.settings.SearchSettings;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -42,14 +44,12 @@ final class DebugCommand extends Subcommand {
     @Mixin
     private TargetOptions configuration;
 
-    @Option(names = "--seed", paramLabel = "N", description = "The seed of a new execution (default: 1).")
-    private long seed = 1;
-
     @Option(names = "--at", paramLabel = "N", description = "Start after step N of the schedule (default: 0).")
     private int at;
 
-    @Mixin
-    private InvariantOption invariants;
+    DebugCommand() {
+        super(Settings.about(Setting.Topic.TARGET, Setting.Topic.CHECKS), Settings.SEED);
+    }
 
     @Override
     public Integer call() {
@@ -57,11 +57,12 @@ final class DebugCommand extends Subcommand {
             throw new UsageException(
                     "debug is interactive and has no --json; use 'replay --json' for the result of a schedule");
         }
-        Schedule schedule = configuration.schedule(subject, environment().catalog().names());
-        Header given = schedule == null ? configuration.header(subject, seed) : schedule.header();
-        Header asked = given.withChecks(invariants.in(given.checks()));
+        Schedule schedule = configuration.schedule(subject, environment().catalog().names(), settings());
+        Header asked = schedule == null
+                ? configuration.header(subject, settings().seed(), settings())
+                : new SearchSettings(settings()).withChecks(schedule.header());
         try (ResolvedTarget opened = schedule == null
-                ? environment().open(asked, configuration)
+                ? environment().open(asked, configuration.classPath(), settings())
                 : environment().open(asked, configuration.classPath())) {
             if (schedule != null) {
                 opened.checkNames(subject, schedule);

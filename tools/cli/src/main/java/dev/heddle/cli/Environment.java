@@ -1,7 +1,6 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.WallClock;
@@ -15,6 +14,8 @@ import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Interrupts;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.settings.SearchSettings;
+import dev.heddle.runner.settings.SettingValues;
 import java.io.Console;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -71,19 +72,9 @@ record Environment(
         return HangGuard.open(() -> ResolvedTarget.open(catalog.open(header.target(), paths), header, help));
     }
 
-    /**
-     * Opens the target with the options that its seeded bugs need, and with its preferred timing by default. Rejects
-     * {@code --nodes} if the target ignores it.
-     */
-    ResolvedTarget open(Header header, TargetOptions configuration) {
-        ResolvedTarget resolved = open(header, configuration.classPath()).withOptionsOfBugs();
-        if (configuration.nodesGiven()) {
-            resolved.checkNodes(header.nodes());
-        }
-        return configuration.timingGiven()
-                ? resolved
-                : resolved
-                        .withTiming(resolved.target().preferences().timing().withBeginsAt(header.timing().beginsAt()));
+    /** Opens a target for new executions. */
+    ResolvedTarget open(Header header, ClassPathOption classPath, SettingValues values) {
+        return new SearchSettings(values).complete(open(header, classPath));
     }
 
     Verifier verifier(ClassPathOption classPath, Output output) {

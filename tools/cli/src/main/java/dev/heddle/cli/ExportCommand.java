@@ -1,6 +1,5 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
@@ -11,6 +10,8 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.RegressionTest;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,12 +38,6 @@ final class ExportCommand extends Subcommand {
     private boolean junit;
 
     @Option(
-            names = "--corpus",
-            paramLabel = "DIR",
-            description = "With --junit: the corpus folder (default: src/test/heddle).")
-    private String corpus = "src/test/heddle";
-
-    @Option(
             names = "--out",
             paramLabel = "DIR",
             description = "With --junit: write the test into this source folder (default: print it).")
@@ -54,11 +49,12 @@ final class ExportCommand extends Subcommand {
     @Mixin
     private ClassPathOption classPath;
 
-    @Mixin
-    private CheckOptions checks;
-
     @Option(names = "--debug", description = "Log everything, with stack traces of errors.")
     private boolean debug;
+
+    ExportCommand() {
+        super(Settings.about(Setting.Topic.CHECKS), Settings.CORPUS);
+    }
 
     @Override
     public Integer call() {
@@ -74,7 +70,7 @@ final class ExportCommand extends Subcommand {
         if (out != null) {
             TextFile.check(OUT, out, file);
         }
-        RecordedSchedule recorded = RecordedSchedule.of(environment(), checks.read(file), classPath);
+        RecordedSchedule recorded = RecordedSchedule.of(environment(), readSchedule(file), classPath);
         ReplayVerdict verdict = recorded.verdict();
         if (!recorded.followed()) {
             verdict.lines().forEach(output()::note);
@@ -100,7 +96,7 @@ final class ExportCommand extends Subcommand {
     }
 
     private void exportTest() {
-        RegressionTest test = new RegressionTest(ScheduleFile.read(file), Path.of(corpus));
+        RegressionTest test = new RegressionTest(ScheduleFile.read(file), settings().get(Settings.CORPUS));
         Path kept = test.keep();
         Path written = sources == null ? null : test.write(Path.of(sources));
         output().line("kept as " + kept);

@@ -1,7 +1,6 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.TargetFactory;
@@ -14,6 +13,8 @@ import dev.heddle.report.json.Json;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -98,7 +99,7 @@ final class ListCommand extends Subcommand {
     }
 
     private Entry entry(String name) {
-        Header header = Header.of(name, TargetOptions.DEFAULT_NODES, 0);
+        Header header = Header.of(name, SettingValues.NONE.get(Settings.NODES), 0);
         try (ResolvedTarget fifo = environment().open(header, classPath)) {
             List<String> udp = null;
             String refusal = null;

@@ -3,7 +3,6 @@ package dev.heddle.cli;
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.loading.BundledJars;
 import dev.heddle.loading.TargetClassPath;
-import dev.heddle.runner.Choices;
 import dev.heddle.runner.StatusLog;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
@@ -11,6 +10,7 @@ import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Interrupts;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.process.ParentProcess;
+import dev.heddle.runner.settings.SearchSettings;
 import java.io.FilterOutputStream;
 import java.io.PrintStream;
 import java.util.Arrays;
@@ -28,7 +28,7 @@ public final class Main {
         Logging.configure(Arrays.asList(arguments).contains("--debug"));
         Environment environment = new Environment(
                 System.in, System.out, System.err, Catalog.ofDistribution(), new FreshJvm(Main.class.getName()),
-                new Interrupts(), Choices.freshSeed());
+                new Interrupts(), SearchSettings.freshSeed());
         if (!Arrays.asList(arguments).contains("--quiet")) {
             environment = withStatus(environment, Arrays.asList(arguments).contains("--json"));
         }

@@ -2,9 +2,9 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.distribution.PartFile;
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.UnsupportedOption;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.suite.SuiteReports;
 import dev.heddle.runner.suite.SuiteResults;
 import dev.heddle.runner.suite.TestVerdict;
@@ -37,18 +37,16 @@ final class MergeCommand extends Subcommand {
     @Option(names = "--config", paramLabel = "FILE", description = "The file that 'fuzz' was given with --config.")
     private Path config;
 
-    @Option(names = "--accept", paramLabel = "FILE", description = "The file that 'fuzz' was given with --accept.")
-    private Path accept;
-
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the result's files (default: runs).")
     private String out = "runs";
-
-    @Mixin
-    private UnsupportedOption unsupported;
 
     @Option(names = "--partial", hidden = true,
             description = "Judge the modules of one shard, without the other shards.")
     private boolean partial;
+
+    MergeCommand() {
+        super(List.of(Settings.ACCEPT, Settings.ACCEPT_UNSUPPORTED));
+    }
 
     @Override
     public Integer call() {
@@ -68,7 +66,7 @@ final class MergeCommand extends Subcommand {
         arguments.addAll(PartFile.read(files.get(0)).arguments());
         arguments.addAll(classPath.arguments());
         Stream.ofNullable(config).forEach(file -> arguments.add("--config=" + file));
-        Stream.ofNullable(accept).forEach(file -> arguments.add("--accept=" + file));
+        settings().find(Settings.ACCEPT).ifPresent(file -> arguments.add("--accept=" + file));
         arguments.add("--out=" + out);
         files.forEach(file -> arguments.add("--merged=" + file));
         return CommandTree.execute(environment(), output(), arguments.toArray(String[]::new));
@@ -76,7 +74,7 @@ final class MergeCommand extends Subcommand {
 
     private int mergeTests(List<Path> files) {
         List<TestVerdict> verdicts = SuiteResults.merge(files, !partial).stream()
-                .map(verdict -> verdict.accepting(unsupported.accepted())).toList();
+                .map(verdict -> verdict.accepting(settings().get(Settings.ACCEPT_UNSUPPORTED))).toList();
         verdicts.stream().map(TestVerdict::news).filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
         SuiteReports.neglect(verdicts).ifPresent(output()::remark);
         return SuiteConclusion.print(new SuiteReports(verdicts, Path.of(out)), output(), false, partial,

@@ -1,9 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.DurationOption;
-import dev.heddle.cli.option.JobsOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.MinimizeReport;
 import dev.heddle.harness.fault.Faults;
@@ -24,6 +21,8 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,23 +38,18 @@ final class MinimizeCommand extends Subcommand {
     @Mixin
     private ClassPathOption classPath;
 
-    @Mixin
-    private CheckOptions checks;
-
-    @Option(names = "--time", paramLabel = "DUR", description = "The time limit: 30s, 5m (default: no limit).")
-    private String time;
-
-    @Mixin
-    private JobsOption jobs;
-
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs).")
     private String out = "runs";
+
+    MinimizeCommand() {
+        super(Settings.about(Setting.Topic.CHECKS), Settings.TIME, Settings.JOBS);
+    }
 
     @Override
     public Integer call() {
         MinimizerOptions options = new MinimizerOptions(
-                jobs.count(), MinimizerOptions.LONG_REPLAYS, DurationOption.nanos("--time", time));
-        ScheduleFile source = checks.read(file);
+                settings().jobs(), MinimizerOptions.LONG_REPLAYS, settings().limit(Settings.TIME));
+        ScheduleFile source = readSchedule(file);
         Schedule schedule = source.schedule();
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);

@@ -30,8 +30,8 @@ final class Output {
     }
 
     /** Adds the output options to a command. */
-    static CommandLine withOptions(Object command) {
-        CommandLine line = new CommandLine(command);
+    static CommandLine withOptions(Subcommand command) {
+        CommandLine line = command.parser();
         line.getCommandSpec()
                 .addOption(flag("--json", "Print one JSON object, and nothing else, to standard output."))
                 .addOption(flag("--quiet", "Print only the seed, the outcome and the command that replays it."))

@@ -1,8 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
 import dev.heddle.harness.failure.HookError;
@@ -21,6 +19,9 @@ import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.check.ScheduleJudge;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.settings.SearchSettings;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,15 +41,6 @@ final class ReplayCommand extends Subcommand {
 
     @Mixin
     private ClassPathOption classPath;
-
-    @Option(
-            names = "--bug",
-            paramLabel = "ID",
-            description = "Switch on this seeded bug instead of the recorded ones; repeatable. 'none' disables all.")
-    private List<String> bugs = new ArrayList<>();
-
-    @Mixin
-    private CheckOptions checks;
 
     @Option(names = "--lenient", description = "Skip events that are not possible.")
     private boolean lenient;
@@ -70,6 +62,10 @@ final class ReplayCommand extends Subcommand {
 
     @Option(names = "--as-test", hidden = true, description = "Judge each schedule as a test case.")
     private boolean asTest;
+
+    ReplayCommand() {
+        super(Settings.about(Setting.Topic.CHECKS), Settings.BUGS);
+    }
 
     @Override
     public Integer call() {
@@ -108,7 +104,7 @@ final class ReplayCommand extends Subcommand {
         Json json = new Json().put("schedule", name);
         try {
             Path file = Path.of(name);
-            Schedule schedule = checks.read(name).schedule();
+            Schedule schedule = readSchedule(name).schedule();
             String command = environment().verifier(classPath, output()).command(file);
             try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
                 CaseResult result = new ScheduleJudge(file, schedule, resolved, command).judge();
@@ -135,14 +131,15 @@ final class ReplayCommand extends Subcommand {
     }
 
     private ReplayVerdict replay(String file) throws IOException {
-        ScheduleFile read = checks.read(file);
-        ScheduleFile source = bugs.isEmpty()
-                ? read
-                : read.withHeader(read.schedule().header().withBugs(TargetOptions.ids(bugs)));
+        ScheduleFile read = readSchedule(file);
+        ScheduleFile source = settings().has(Settings.BUGS)
+                ? read.withHeader(read.schedule().header().withBugs(new SearchSettings(settings()).bugs()))
+                : read;
         Header header = source.schedule().header();
         try (ResolvedTarget resolved = environment().open(header, classPath)) {
             status().begins("replaying " + Path.of(file).getFileName());
-            boolean compared = !lenient && bugs.isEmpty() && Files.exists(SecondHashes.beside(Path.of(file)));
+            boolean compared = !lenient && !settings().has(Settings.BUGS)
+                    && Files.exists(SecondHashes.beside(Path.of(file)));
             Replay replay = new Replay(source.schedule(), lenient, times, trace != null || compared);
             Replay.Result result = source.followed(
                     () -> replay.run(resolved.target(), resolved.invariants(), this::writeTrace));

@@ -1,9 +1,10 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +30,16 @@ final class ReportCommand extends Subcommand {
     @Mixin
     private ClassPathOption classPath;
 
-    @Mixin
-    private CheckOptions checks;
+    ReportCommand() {
+        super(Settings.about(Setting.Topic.CHECKS));
+    }
 
     @Override
     public Integer call() {
         if (page != null) {
             TextFile.check(OUT, page, file);
         }
-        RecordedSchedule recorded = RecordedSchedule.of(environment(), checks.read(file), classPath);
+        RecordedSchedule recorded = RecordedSchedule.of(environment(), readSchedule(file), classPath);
         if (!recorded.followed()) {
             recorded.verdict().lines().forEach(output()::line);
             return finished(recorded, null);
@@ -46,7 +48,7 @@ final class ReportCommand extends Subcommand {
                 ? Path.of(file).resolveSibling(recorded.execution().name() + ".html").toString()
                 : page;
         List<String> arguments = new ArrayList<>(List.of("replay", file));
-        arguments.addAll(checks.arguments());
+        arguments.addAll(settings().arguments(Settings.about(Setting.Topic.CHECKS)));
         arguments.addAll(classPath.arguments());
         String command = Launch.replayCommand(file, arguments);
         ReportPage report = new ReportPage(List.of(recorded.execution()), command, null);

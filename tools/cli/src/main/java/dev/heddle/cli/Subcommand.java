@@ -1,13 +1,61 @@
 package dev.heddle.cli;
 
+import dev.heddle.cli.option.SettingOptions;
 import dev.heddle.runner.StatusDisplay;
+import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.settings.SearchSettings;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.SettingValues;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
 /** A command of {@code heddle}. Calling it returns the exit code. */
 abstract class Subcommand implements Callable<Integer> {
     @ParentCommand
     private CommandTree root;
+
+    @Spec
+    private CommandSpec spec;
+
+    private final SettingOptions options;
+    private SettingValues values;
+
+    Subcommand() {
+        this(List.of());
+    }
+
+    /** Creates a command that has an option for each of these settings. */
+    Subcommand(List<Setting<?>> settings, Setting<?>... more) {
+        options = new SettingOptions(Stream.concat(settings.stream(), Stream.of(more)).toList());
+    }
+
+    /** Returns the parser of this command, with the options of its fields and of its settings. */
+    final CommandLine parser() {
+        CommandLine parser = new CommandLine(this);
+        options.addTo(parser.getCommandSpec());
+        return parser;
+    }
+
+    /** Returns the settings on the command line. */
+    final SettingValues settings() {
+        if (values == null) {
+            options.ignored(System.getenv()).forEach(output()::remark);
+            values = options.read(spec);
+        }
+        return values;
+    }
+
+    /** Reads a schedule, and applies the invariants on the command line, if any. */
+    final ScheduleFile readSchedule(String name) {
+        SearchSettings given = new SearchSettings(settings());
+        ScheduleFile file = ScheduleFile.read(name);
+        return file.withHeader(given.withChecks(file.schedule().header()));
+    }
 
     final Environment environment() {
         return root.environment;

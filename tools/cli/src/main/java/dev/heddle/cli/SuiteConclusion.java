@@ -1,10 +1,11 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.UnsupportedOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.suite.SuiteReports;
 import dev.heddle.runner.suite.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
@@ -26,7 +27,10 @@ final class SuiteConclusion {
      */
     static int print(
             SuiteReports suite, Output output, boolean interrupted, boolean isPart, UnaryOperator<Json> more) {
-        Verdict verdict = interrupted ? Verdict.INTERRUPTED : suite.verdict(isPart, UnsupportedOption.setting());
+        Setting<?> accept = Settings.ACCEPT_UNSUPPORTED;
+        Verdict verdict = interrupted
+                ? Verdict.INTERRUPTED
+                : suite.verdict(isPart, Launch.isInBuild() ? "-D" + accept.property() : accept.option());
         String summary = interrupted ? "interrupted; so far " + suite.summary()
                 : suite.verdicts().isEmpty() && isPart ? "there are no tests in this part" : suite.summary();
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));

@@ -1,10 +1,6 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.option.DateOption;
-import dev.heddle.cli.option.DurationOption;
-import dev.heddle.cli.option.JobsOption;
-import dev.heddle.cli.option.UnsupportedOption;
 import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.suite.TestProgress;
@@ -16,8 +12,8 @@ import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
-import dev.heddle.runner.suite.KnownFlaky;
-import dev.heddle.runner.suite.OrderPlan;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.SuiteReports;
 import dev.heddle.runner.suite.SuiteResults;
@@ -55,49 +51,6 @@ final class TestCommand extends Subcommand {
             description = "Look for tests only in this jar or folder of the class path; repeatable.")
     private List<Path> scanned = new ArrayList<>();
 
-    @Option(
-            names = "--executions",
-            paramLabel = "N",
-            description = "The number of orders for each test (default: 100, or no limit with --time). With 1, the"
-                    + " order is always the same.")
-    private Integer executions;
-
-    @Option(
-            names = "--time",
-            paramLabel = "DUR",
-            description = "The time budget, such as 10m. Each test runs in the fixed order, and the rest of the time"
-                    + " goes to the tests in which something runs concurrently.")
-    private String time;
-
-    @Option(names = "--share", paramLabel = "K/N", description = "Run only the K-th of N parts of the classes;"
-            + " 'merge' combines the results.")
-    private String share;
-
-    @Option(names = "--write-known-flaky", description = "List the flaky tests in known-flaky.txt of the corpus, so"
-            + " that they no longer fail a run.")
-    private boolean writesKnownFlaky;
-
-    @Mixin
-    private UnsupportedOption unsupported;
-
-    @Option(names = "--seed", paramLabel = "N", description = "The seed of all random choices (default: 1).")
-    private long seed = 1;
-
-    @Mixin
-    private DateOption beginsAt;
-
-    @Option(names = "--schedule", paramLabel = "FILE", description = "Only replay and explain this saved order.")
-    private String schedule;
-
-    @Option(
-            names = "--corpus",
-            paramLabel = "DIR",
-            description = "The folder of schedules that are replayed first (default: src/test/heddle).")
-    private Path corpus = Path.of(SuiteOptions.CORPUS);
-
-    @Mixin
-    private JobsOption jobs;
-
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs/test).")
     private Path out = Path.of("runs", "test");
 
@@ -112,12 +65,18 @@ final class TestCommand extends Subcommand {
 
     private Caveats caveats;
 
+    TestCommand() {
+        super(Settings.ofRun(Setting.Scope.EXISTING_TESTS));
+    }
+
     @Override
     public Integer call() {
         RunFiles.requireWritable(out.toString());
         SuiteReports.deleteSummary(out);
-        Share part = share == null ? Share.WHOLE : Share.parse(share);
-        if (schedule == null) {
+        Share part = settings().find(Settings.SHARE).orElse(Share.WHOLE);
+        boolean replays = settings().has(Settings.SCHEDULE);
+        boolean acceptsUnsupported = settings().get(Settings.ACCEPT_UNSUPPORTED);
+        if (!replays) {
             RunFiles.deleteEarlier(out, SuiteResults.file(out, part).getFileName().toString()::equals);
         }
         List<Path> paths = classPath.paths();
@@ -125,7 +84,7 @@ final class TestCommand extends Subcommand {
             throw new UsageException("missing --classpath; name the folders and jars of the tests and their libraries");
         }
         SuiteOptions options = options(paths);
-        List<TestSelection> all = schedule != null ? List.of(SuiteOptions.subject(options.kept().get(0)))
+        List<TestSelection> all = replays ? List.of(SuiteOptions.subject(options.kept().get(0)))
                 : selected != null ? TestDiscovery.read(selected) : discover(paths);
         List<String> names = all.stream().map(TestSelection::className).toList();
         List<String> own = part.select(names);
@@ -134,9 +93,9 @@ final class TestCommand extends Subcommand {
         Reporter reporter = new Reporter();
         List<TestVerdict> verdicts = new ArrayList<>(new SuiteRun(
                 options, new TerminalListener(output(), status(), find -> {}), environment().control())
-                .acceptingUnsupported(unsupported.accepted()).run(classes, jobs.count(), reporter));
-        if (withoutClass != null && schedule == null) {
-            TestVerdict rejected = TestVerdict.withoutClass(withoutClass).accepting(unsupported.accepted());
+                .acceptingUnsupported(acceptsUnsupported).run(classes, settings().jobs(), reporter));
+        if (withoutClass != null && !replays) {
+            TestVerdict rejected = TestVerdict.withoutClass(withoutClass).accepting(acceptsUnsupported);
             verdicts.add(rejected);
             reporter.known(rejected);
         }
@@ -145,32 +104,25 @@ final class TestCommand extends Subcommand {
         if (!interrupted && selected == null) {
             requireAll(classes, verdicts);
         }
-        if (writesKnownFlaky) {
+        if (settings().get(Settings.WRITE_KNOWN_FLAKY)) {
             output().news(List.of(options.known().update(verdicts)));
         }
-        if (!interrupted && schedule == null) {
+        if (!interrupted && !replays) {
             save(new SuiteResults(Set.copyOf(names).hashCode(), part, verdicts));
         }
         return SuiteConclusion.print(new SuiteReports(verdicts, out), output(), interrupted, part.isShard(),
-                result -> result.put("seed", seed).put("notCovered", caveats.notCovered())
+                result -> result.put("seed", settings().seed()).put("notCovered", caveats.notCovered())
                         .put("races", caveats.races()));
     }
 
     private SuiteOptions options(List<Path> paths) {
-        if (schedule != null && (beginsAt.date() != null || share != null || writesKnownFlaky)) {
-            throw new UsageException(
-                    (share != null ? "--share" : writesKnownFlaky ? "--write-known-flaky" : "--begins-at")
-                            + " has no effect on a schedule; remove the option, or edit the schedule");
+        for (Setting<?> ofSearch : List.of(Settings.SHARE, Settings.WRITE_KNOWN_FLAKY, Settings.BEGINS_AT)) {
+            if (settings().has(Settings.SCHEDULE) && settings().has(ofSearch)) {
+                throw new UsageException(
+                        ofSearch.option() + " has no effect on a schedule; remove the option, or edit the schedule");
+            }
         }
-        int orders = executions != null ? UsageException.requirePositive("--executions", executions)
-                : time == null ? OrderPlan.EXECUTIONS : Integer.MAX_VALUE;
-        OrderPlan plan =
-                new OrderPlan(seed, beginsAt.date(), schedule == null ? orders : 0,
-                        DurationOption.nanos("--time", time));
-        return new SuiteOptions(TestClasses.on(paths), plan,
-                schedule == null ? SuiteOptions.corpus(corpus) : List.of(SuiteOptions.read(schedule)),
-                schedule == null ? KnownFlaky.read(corpus, writesKnownFlaky) : KnownFlaky.NONE, out,
-                this::replayCommand);
+        return SuiteOptions.of(TestClasses.on(paths), settings(), out, this::replayCommand);
     }
 
     private void save(SuiteResults results) {

@@ -83,8 +83,8 @@ class ExportCommandTest {
         assertTrue(run.out().contains("replayed by " + written), run.out());
         String source = Files.readString(written);
         assertTrue(source.startsWith("package com.example;\n\n"
-                + "import dev.heddle.junit.HeddleTest;\n\n"), source);
-        assertTrue(source.contains("@HeddleTest(value = Till.class, network = \"udp\", corpus = "), source);
+                + "import dev.heddle.api.NetworkModel;\nimport dev.heddle.junit.HeddleTest;\n\n"), source);
+        assertTrue(source.contains("@HeddleTest(value = Till.class, network = NetworkModel.UDP, corpus = "), source);
 
         Files.writeString(written, source + "// mine\n");
         run = export(own, "--out", sources.toString());

@@ -256,14 +256,22 @@ class FuzzCommandTest {
     @Test
     void aScheduleRecordsTheSelectedInvariants() throws IOException {
         CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED, "--seed", "7", "--invariant", "sane",
-                "--check-every", "2", "--no-minimize");
+                "--no-minimize");
         assertTrue(run.out().endsWith("found.schedule\n"), run.out());
         String folder = "toy-greedy-45+tired-47-7";
-        assertTrue(found(folder).contains("\ninvariants: sane\ncheck-every: 2\nviolation: sane\n"), found(folder));
+        assertTrue(found(folder).contains("\ninvariants: sane\nviolation: sane\n"), found(folder));
         Path schedule = out.resolve(folder).resolve("found.schedule");
         assertEquals(ExitCode.VIOLATION, CliRun.toy("replay", schedule.toString()).exit());
         assertEquals(ExitCode.NOT_REPRODUCED,
                 CliRun.toy("replay", schedule.toString(), "--invariant", "fair-share").exit());
+    }
+
+    @Test
+    void aFindIsKeptInTheCorpus() {
+        Path corpus = out.resolve("corpus");
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--keep", "--corpus", corpus.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(Files.exists(corpus.resolve("toy-fair-share-7.schedule")), run.toString());
     }
 
     @Test

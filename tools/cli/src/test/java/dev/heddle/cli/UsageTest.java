@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.cli.option.SettingOptions;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,7 +53,7 @@ class UsageTest {
         "fuzz toy --bug none --bug greedy-45  | --bug none cannot be combined with another --bug",
         "fuzz toy --target-option polit=very  | unknown target option 'polit'; did you mean polite?",
         "fuzz toy --target-option fixed --nodes 7 | --nodes 7: toy always has 2 nodes (n1, n2); leave --nodes out",
-        "fuzz toy --bug greedy-45,full-46     | for each bug, as in --bug greedy-45 --bug full-46",
+        "fuzz toy --bug greedy-45,full-46     | replace the same rule",
         "fuzz toy --out=                      | --out is empty",
         "replay x --trace=                    | --trace is empty",
         "replay x --trace /                   | --trace: '/' is a folder; name a file",
@@ -76,23 +79,22 @@ class UsageTest {
         "fuzz toy --target-option polite --target-option polite=very | 'polite' is given twice",
         "fuzz toy --weights command           | must be of the form KIND=NUMBER",
         "fuzz toy --nodes 0                   | --nodes must be from 1 to 1000",
-        "fuzz toy --nodes four                | --nodes': 'four' is not an int",
-        "fuzz toy --jobs 1.5                  | --jobs': '1.5' is not an int",
-        "fuzz toy --jobs 9999999999           | '9999999999' is not an int",
-        "fuzz toy --executions ten            | --executions': 'ten' is not a long",
+        "fuzz toy --nodes four                | --nodes must be a number, was 'four'",
+        "fuzz toy --jobs 1.5                  | --jobs must be a number, was '1.5'",
+        "fuzz toy --jobs 9999999999           | --jobs must be from 1 to 1024, was 9999999999",
+        "fuzz toy --executions ten            | --executions must be a number, was 'ten'",
         "fuzz toy --keep-going=maybe          | 'maybe' is not a boolean",
-        "fuzz toy --commands -1               | --commands must not be negative",
+        "fuzz toy --commands -1               | --commands must be at least 0",
         "fuzz toy --executions 0              | --executions must be at least 1",
         "fuzz toy --time 60                   | a positive number and a unit",
         "fuzz toy --jobs 0                    | --jobs must be from 1",
         "minimize x --jobs 2000               | --jobs must be from 1 to 1024, was 2000",
         "fuzz toy --max-deliveries 0          | --max-deliveries must be at least 1",
-        "fuzz toy --check-every 0             | --check-every must be at least 1",
         "fuzz toy --out /dev/null/x           | cannot write to '/dev/null/x' ('/dev/null' is not a folder);"
                 + " name another folder with --out DIR",
         "fuzz toy --out /proc/x               | cannot write to '/proc/x' (cannot create a file in /proc)",
-        "fuzz toy --seed x                    | --seed': 'x' is not a long",
-        "fuzz toy --seed 99999999999999999999 | '99999999999999999999' is not a long",
+        "fuzz toy --seed x                    | --seed must be a number, was 'x'",
+        "fuzz toy --seed 99999999999999999999 | must be a number, was '99999999999999999999'",
         "replay                               | missing required parameter: 'SCHEDULE'",
         "replay /no/such.schedule             | there is no file '/no/such.schedule'",
         "replay /                             | '/' is not a file",
@@ -153,6 +155,12 @@ class UsageTest {
         String help = CliRun.toy("--help").out();
         assertTrue(help.matches("Examples:\n(  heddle .*\n.*\n){3}\nUsage: (?s).*"), help);
         assertTrue(CliRun.toy("init", "--help").out().startsWith("Usage: heddle init"));
+    }
+
+    @Test
+    void theCommandLineWarnsOfSettingsThatOnlyBuildsRead() {
+        assertEquals(List.of("HEDDLE_SEED has no effect on the command line; use --seed"),
+                new SettingOptions(Settings.ofFuzz()).ignored(Map.of("HEDDLE_SEED", "7", "HEDDLE_CACHE", "off")));
     }
 
     @Test

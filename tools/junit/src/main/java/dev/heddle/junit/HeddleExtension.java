@@ -6,7 +6,10 @@ import dev.heddle.runner.check.ScenarioName;
 import dev.heddle.runner.check.StaleScheduleException;
 import dev.heddle.runner.check.TestCase;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -15,10 +18,17 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.TestAbortedException;
 
 /** Provides the test cases of a method with {@link HeddleTest}. */
 final class HeddleExtension implements TestTemplateInvocationContextProvider {
+    /** The elements of the annotation that are not named like a setting. */
+    private static final Set<String> NO_SETTINGS = Set.of("value", "method", "withoutFaults", "settings");
+
+    /** The suffix of an element whose setting is a duration. */
+    private static final String SECONDS = "Seconds";
+
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         return AnnotationSupport.isAnnotated(context.getTestMethod(), HeddleTest.class);
@@ -28,26 +38,33 @@ final class HeddleExtension implements TestTemplateInvocationContextProvider {
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         Method method = context.getRequiredTestMethod();
         HeddleTest test = AnnotationSupport.findAnnotation(method, HeddleTest.class).orElseThrow();
-        CheckSettings check = check(test).overriddenBy(name -> context.getConfigurationParameter(name).orElse(null));
         Class<?> type = context.getRequiredTestClass();
         String scenario = (test.value() == void.class ? type : test.value()).getName();
-        return check.cases(new ScenarioName(scenario, test.method()), type,
-                CallingTest.ofMethod(type.getName(), method.getName()))
+        return check(test).cases(new ScenarioName(scenario, test.method()), type,
+                CallingTest.ofMethod(type.getName(), method.getName()),
+                name -> context.getConfigurationParameter(name).orElse(null))
                 .stream().map(CaseInvocation::new);
     }
 
+    /** Returns the settings of an annotation. An element is named like its setting, and is unset by default. */
     private static CheckSettings check(HeddleTest test) {
         CheckSettings check = new CheckSettings();
-        if (test.faults().length > 0 || test.withoutFaults()) {
-            check.faults(test.faults());
+        if (test.withoutFaults()) {
+            check.faults();
         }
-        return check.seed(test.seed()).executions(test.executions()).time(test.time()).nodes(test.nodes())
-                .network(test.network()).timing(test.timing()).latency(test.latency()).beginsAt(test.beginsAt())
-                .bugs(test.bugs())
-                .options(test.options()).invariants(test.invariants())
-                .skipInvariants(test.skipInvariants()).strategy(test.strategy())
-                .maxDeliveries(test.maxDeliveries()).minimizeTime(test.minimizeTime())
-                .jobs(test.jobs()).corpus(test.corpus());
+        for (Method element : HeddleTest.class.getDeclaredMethods()) {
+            String name = element.getName();
+            Object value = ReflectionSupport.invokeMethod(element, test);
+            if (NO_SETTINGS.contains(name) || Objects.deepEquals(value, element.getDefaultValue())) {
+                continue;
+            } else if (name.endsWith(SECONDS)) {
+                check.set(name.substring(0, name.length() - SECONDS.length()), Duration.ofSeconds((Long) value));
+            } else {
+                check.set(name, value instanceof Object[] several ? several : new Object[] {value});
+            }
+        }
+        Stream.of(test.settings()).forEach(check::assign);
+        return check;
     }
 
     /** A case as an invocation of the test method. The case runs before the method's body. */

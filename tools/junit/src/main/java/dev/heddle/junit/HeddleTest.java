@@ -1,6 +1,9 @@
 package dev.heddle.junit;
 
 import dev.heddle.api.Fault;
+import dev.heddle.api.LatencyProfile;
+import dev.heddle.api.NetworkModel;
+import dev.heddle.api.TimingModel;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -13,10 +16,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Tests a scenario: each of its schedules in the corpus is a test case, and one more
  * case fuzzes the scenario.
  *
- * <p>The method's body runs after each case that passed, and is usually empty. The system properties
- * {@code heddle.seed} (a number, or {@code fresh}), {@code heddle.executions}, {@code heddle.time}, {@code
- * heddle.minimizeTime}, {@code heddle.jobs}, {@code heddle.faults}, {@code heddle.latency} and {@code heddle.beginsAt}
- * replace the annotation's values, for example for a longer search at night.
+ * <p>The method's body runs after each case that passed, and is usually empty. System properties and configuration
+ * parameters such as {@code heddle.seed} replace the annotation's values, for example for a longer search at night.
+ * docs/settings.md lists all settings.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -39,23 +41,23 @@ public @interface HeddleTest {
     /** The maximum number of executions; 0 means 1,000 without a time limit, and no maximum with one. */
     long executions() default 0;
 
-    /** The time limit, such as {@code 30s} or {@code 5m}; empty for no limit. */
-    String time() default "";
+    /** The time limit of the search; 0 for no limit. */
+    long timeSeconds() default 0;
 
-    /** The time limit for minimizing a find, such as {@code 30s}; empty for no limit. */
-    String minimizeTime() default "";
+    /** The time limit for minimizing a find; 0 for no limit. */
+    long minimizeTimeSeconds() default 0;
 
-    /** The number of nodes, unless the scenario has a fixed number. */
-    int nodes() default 4;
+    /** The number of nodes; 0 for the scenario's fixed number, or else 4. */
+    int nodes() default 0;
 
-    /** The network: {@code fifo} or {@code udp}. */
-    String network() default "fifo";
+    /** The network. */
+    NetworkModel network() default NetworkModel.FIFO;
 
-    /** The timing: {@code asynchronous} or {@code simulated}; empty for the scenario's preference. */
-    String timing() default "";
+    /** The timing; empty for the scenario's preference. */
+    TimingModel[] timing() default {};
 
-    /** The latencies in simulated time, such as {@code wan} or {@code 1ms..50ms}; empty for the default. */
-    String latency() default "";
+    /** The latencies in simulated time; empty for the default. */
+    LatencyProfile[] latency() default {};
 
     /** The time at which the clock begins, such as {@code 2028-02-29T23:59:30Z}; empty for the scenario's own. */
     String beginsAt() default "";
@@ -70,7 +72,7 @@ public @interface HeddleTest {
     String[] bugs() default {};
 
     /** The scenario's own options, each {@code K} or {@code K=V}. */
-    String[] options() default {};
+    String[] targetOptions() default {};
 
     /** Ids of invariants to check; empty for all. */
     String[] invariants() default {};
@@ -78,15 +80,12 @@ public @interface HeddleTest {
     /** Ids of invariants that are not checked, such as {@code no-changed-message}. */
     String[] skipInvariants() default {};
 
-    /** The strategy; empty for the default. */
-    String strategy() default "";
-
-    /** The maximum number of deliveries in an execution; 0 for the scenario's default. */
-    long maxDeliveries() default 0;
-
     /** The number of workers. It does not change the result. */
     int jobs() default 1;
 
     /** The folder of schedules that are replayed first, relative to the project. */
     String corpus() default "src/test/heddle";
+
+    /** Any other settings, each {@code NAME=VALUE}, such as {@code rounds=3} or {@code accept=known.txt}. */
+    String[] settings() default {};
 }

@@ -1,6 +1,7 @@
 package dev.heddle.junit;
 
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.TestVerdict;
 import java.util.LinkedHashMap;
@@ -65,6 +66,8 @@ public final class SbtTests implements Framework {
             throw new UsageException("Heddle cannot filter tests by tags in sbt, but got '" + filter + "'; select"
                     + " classes or tests by their names, and pass the filter only to its own framework");
         });
+        BuildProperties.requireKnown(Stream.of(args).filter(argument -> argument.startsWith("-D"))
+                .map(argument -> argument.substring("-D".length()).split("=", 2)[0]).toList());
         return new Run(args, remoteArgs, loader, new ConcurrentLinkedQueue<>());
     }
 
@@ -114,7 +117,8 @@ public final class SbtTests implements Framework {
 
         String setting(String name) {
             String prefix = "-D" + name + "=";
-            return Stream.of(args).filter(argument -> argument.startsWith(prefix)).findFirst()
+            return Stream.of(args).map(argument -> argument.contains("=") ? argument : argument + "=")
+                    .filter(argument -> argument.startsWith(prefix)).findFirst()
                     .map(argument -> argument.substring(prefix.length())).orElse(System.getProperty(name));
         }
     }

@@ -1,6 +1,8 @@
 package dev.heddle.maven;
 
 import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.maven.model.ConfigurationContainer;
@@ -26,10 +28,27 @@ final class ConfigurationElements {
             for (Xpp3Dom element : configuration == null ? new Xpp3Dom[0] : configuration.getChildren()) {
                 if (!known.contains(element.getName())) {
                     throw new MojoExecutionException("unknown element <" + element.getName()
-                            + "> in the configuration of heddle-maven-plugin"
-                            + Likeness.nearest(element.getName(), known).map(near -> "; did you mean <" + near + ">?")
-                                    .orElse("; mvn heddle:help -Ddetail lists all parameters"));
+                            + "> in the configuration of heddle-maven-plugin; " + fix(element.getName(), known));
+                } else if (element.getName().equals("settings")) {
+                    requireFlat(element);
                 }
+            }
+        }
+    }
+
+    private static String fix(String name, List<String> parameters) {
+        List<String> settings = Settings.all().stream().map(Setting::name).toList();
+        return Likeness.nearest(name, Stream.concat(parameters.stream(), settings.stream()).toList())
+                .map(near -> "did you mean <" + near + ">" + (settings.contains(near) ? " within <settings>?" : "?"))
+                .orElse("mvn heddle:help -Ddetail lists all parameters");
+    }
+
+    /** Rejects a setting with child elements, which Maven would drop. */
+    private static void requireFlat(Xpp3Dom settings) throws MojoExecutionException {
+        for (Xpp3Dom setting : settings.getChildren()) {
+            if (setting.getChildCount() > 0) {
+                throw new MojoExecutionException("the setting <" + setting.getName() + "> has child elements; separate"
+                        + " its values by commas");
             }
         }
     }

@@ -1,8 +1,11 @@
 package dev.heddle.maven;
 
-import dev.heddle.harness.fuzz.Durations;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.probe.TestLaunch;
+import dev.heddle.runner.Share;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +30,6 @@ import org.apache.maven.model.Build;
 import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
-import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.FileUtils;
 
@@ -54,44 +56,16 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     @Inject
     private BuildPluginManager plugins;
 
-    /** The number of orders for each test (default: 100, or no limit with a time). With 1, the order is fixed. */
-    @Parameter(property = "heddle.executions")
-    private String executions;
-
-    /** The time budget for all modules together, such as <code>10m</code>. */
-    @Parameter(property = "heddle.time")
-    private String time;
-
-    /** The part of the test classes to run, such as <code>2/8</code>. */
-    @Parameter(property = "heddle.share")
-    private String share;
-
-    /** Lists the flaky tests in <code>src/test/heddle/known-flaky.txt</code>, so that they no longer fail the build. */
-    @Parameter(property = "heddle.writeKnownFlaky", defaultValue = "false")
-    private boolean writeKnownFlaky;
-
-    /** Lets the build pass although Heddle cannot run some tests. */
-    @Parameter(property = "heddle.acceptUnsupported", defaultValue = "false")
-    private boolean acceptUnsupported;
-
-    /** The seed of all random choices (default: 1). */
-    @Parameter(property = "heddle.seed")
-    private String seed;
-
-    /** The time at which the clock begins, such as <code>2028-02-29</code> or <code>2028-02-29T23:59:30Z</code>. */
-    @Parameter(property = "heddle.beginsAt")
-    private String beginsAt;
-
-    /** The number of workers (default: all cores). */
-    @Parameter(property = "heddle.jobs")
-    private String jobs;
-
-    /** A saved order to replay and explain, instead of a search. */
-    @Parameter(property = "heddle.schedule")
+    /** The saved order to replay instead of a search, or null. */
     private String schedule;
 
     /** Returns the goals that run the tests, by the keys of their plugins. */
     abstract Map<String, String> runners();
+
+    @Override
+    final List<Setting<?>> supportedSettings() {
+        return Settings.ofRun(Setting.Scope.EXISTING_TESTS);
+    }
 
     @Override
     final void run() throws IOException, MojoExecutionException, MojoFailureException {
@@ -100,6 +74,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         project().getExecutionProject().getProperties().forEach(project().getProperties()::put);
         List<ResultJson> results = new ArrayList<>();
         Path root = Path.of(session().getExecutionRootDirectory());
+        schedule = values().find(Settings.SCHEDULE).map(Path::toString).orElse(null);
         if (schedule != null && modules().size() > 1 && Files.exists(root.resolve(schedule))) {
             schedule = root.resolve(schedule).normalize().toString();
         }
@@ -161,7 +136,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 throw new MojoExecutionException(result.text("message"));
             }
             getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
-            Path saved = folder.resolve("tests-" + (share == null ? "1/1" : share).replace("/", "-of-") + ".txt");
+            Path saved = folder.resolve("tests-" + share().number() + "-of-" + share().of() + ".txt");
             results().add(saved, result, WallClock.nanos() - startNanos);
             return Optional.of(result);
         } finally {
@@ -183,21 +158,21 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     private Options options(TestLaunch launch, Path folder) {
         boolean relative = modules().size() == 1 && Path.of(launch.folder()).equals(base());
         Function<Path, Path> shown = path -> relative ? relative(path) : base().resolve(path);
-        return new Options("test").put("--executions", executions).put("--seed", seed).put("--jobs", jobs)
-                .put("--schedule", schedule == null ? null : shown.apply(Path.of(schedule)))
-                .put("--begins-at", schedule == null ? beginsAt : null).put("--share", schedule == null ? share : null)
-                .add(writeKnownFlaky ? List.of("--write-known-flaky") : List.of())
-                .add(acceptUnsupported ? List.of("--accept-unsupported") : List.of())
-                .put("--corpus", shown.apply(corpus())).put("--reports", reports()).put("--out", shown.apply(folder));
+        // The time is divided among the modules.
+        SettingValues own = values().without(Settings.TIME).with(Settings.CORPUS, shown.apply(corpus()));
+        if (schedule != null) {
+            own = own.without(Settings.BEGINS_AT, Settings.SHARE).with(Settings.SCHEDULE,
+                    shown.apply(Path.of(schedule)));
+        }
+        return new Options("test").add(own.arguments(supportedSettings())).put("--reports", reports())
+                .put("--out", shown.apply(folder));
     }
 
     /** Returns this module's share of the time, or null. A module gets more if it has more files of tests. */
-    private String timeLeft(int remaining) throws IOException, MojoExecutionException {
-        if (time == null) {
+    private String timeLeft(int remaining) throws IOException {
+        if (!values().has(Settings.TIME)) {
             return null;
         }
-        long budgetNanos = Durations.nanos(time).orElseThrow(
-                () -> new MojoExecutionException("invalid duration '" + time + "' for heddle.time; " + Durations.FORM));
         Map<String, Long> sizes = new HashMap<>();
         for (MavenProject module : modules()) {
             Path tests = Path.of(module.getBuild().getTestSourceDirectory()).getParent();
@@ -206,7 +181,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             }
         }
         sizes.merge(project().getId(), 1L, Math::max);
-        long nanos = results().nanosFor(project().getId(), budgetNanos, sizes) / remaining;
+        long nanos = results().nanosFor(project().getId(), values().get(Settings.TIME), sizes) / remaining;
         return Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)) + "ms";
     }
 
@@ -253,6 +228,10 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                         json.text("message") + "; see above, and " + json.text("report")));
     }
 
+    private Share share() {
+        return values().find(Settings.SHARE).orElse(Share.WHOLE);
+    }
+
     private BuildResults results() {
         return BuildResults.of(session(), goalName());
     }
@@ -271,8 +250,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         }
         List<ResultJson> all = results().all();
         if (modules().size() > 1 && schedule == null && !all.isEmpty()) {
-            boolean shard = share != null && !share.equals("1/1");
-            ResultJson sum = heddle(new Options("merge").add(shard ? List.of("--partial") : List.of())
+            ResultJson sum = heddle(new Options("merge").add(share().isShard() ? List.of("--partial") : List.of())
                     .put("--out", summaryFolder(goalName()))
                     .add(results().files().stream().map(Path::toString).toList()));
             getLog().info("all modules: " + sum.text("message") + "; as Markdown in " + sum.text("markdown"));

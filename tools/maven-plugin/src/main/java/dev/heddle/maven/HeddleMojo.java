@@ -4,6 +4,11 @@ import dev.heddle.harness.fuzz.EarlierResults;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.probe.TestLaunch;
 import dev.heddle.report.junit.TestReport;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.settings.BuildProperties;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +16,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
@@ -54,9 +61,12 @@ abstract class HeddleMojo extends AbstractMojo {
     @Parameter(property = "maven.test.skip", defaultValue = "false")
     private boolean mavenTestSkip;
 
-    /** The folder of the corpus. */
-    @Parameter(property = "heddle.corpus", defaultValue = "${project.basedir}/src/test/heddle")
-    private File corpus;
+    /**
+     * Heddle's settings, such as <code>&lt;executions&gt;50&lt;/executions&gt;</code>; docs/settings.md lists them. A
+     * property such as <code>-Dheddle.executions=50</code> or its environment variable has precedence.
+     */
+    @Parameter
+    private Map<String, String> settings = new TreeMap<>();
 
     /** The folder for the files of the runs. */
     @Parameter(property = "heddle.out", defaultValue = "${project.build.directory}/heddle")
@@ -70,33 +80,60 @@ abstract class HeddleMojo extends AbstractMojo {
     @Parameter(property = "heddle.jvmArguments")
     private List<String> jvmArguments;
 
-    /** The maximum CPU time of a handler (default: 10s). */
-    @Parameter(property = "heddle.hangAfter")
-    private String hangAfter;
-
-    /** Parts of the names of native libraries that only compute, such as <code>snappy,lz4</code>. */
-    @Parameter(property = "heddle.allowNative")
-    private String allowNative;
+    private SettingValues values;
 
     @Override
     public final void execute() throws MojoExecutionException, MojoFailureException {
         GivenProperties given = GivenProperties.of(session);
-        given.requireKnown(GivenProperties.parameters(execution.getMojoDescriptor().getPluginDescriptor()));
         Plugin configured = project.getPlugin(execution.getPlugin().getKey());
         if (configured != null) {
             ConfigurationElements.requireKnown(configured, execution.getMojoDescriptor().getPluginDescriptor());
         }
         given.configure(this, session, execution);
         try {
+            values = readSettings();
             if (skip || skipTests || mavenTestSkip) {
                 getLog().info("skipped");
                 skipped();
             } else {
                 run();
             }
-        } catch (IOException e) {
+        } catch (IOException | UsageException e) {
             throw new MojoExecutionException(e.getMessage(), e);
         }
+    }
+
+    /** Reads the settings of the POM's properties and of the plugin, and replaces them by those that the user gives. */
+    private SettingValues readSettings() {
+        SettingValues ofPom = BuildProperties.read(project.getProperties()::getProperty, Map.of());
+        for (Map.Entry<String, String> element : settings.entrySet()) {
+            Setting<?> setting = SettingValues.named(element.getKey(), Settings.all());
+            // Maven passes null for an empty element, and for a property that is not defined.
+            if (element.getValue() != null) {
+                ofPom = ofPom.withText(setting, "<" + setting.name() + ">", element.getValue());
+            }
+        }
+        BuildProperties.requireKnown(session.getUserProperties().stringPropertyNames());
+        BuildProperties.requireKnown(session.getSystemProperties().stringPropertyNames());
+        SettingValues given = BuildProperties.read(
+                name -> session.getUserProperties().getProperty(name, session.getSystemProperties().getProperty(name)),
+                System.getenv());
+        for (Setting<?> setting : Settings.all()) {
+            if (calledDirectly() && given.has(setting) && setting.topic() != Setting.Topic.JVM
+                    && !supportedSettings().contains(setting)) {
+                getLog().warn(given.spelling(setting) + " has no effect on the goal " + goalName());
+            }
+        }
+        return ofPom.overriddenBy(given);
+    }
+
+    /** Returns the settings that this goal applies, besides those of the JVM. */
+    List<Setting<?>> supportedSettings() {
+        return List.of();
+    }
+
+    final SettingValues values() {
+        return values;
     }
 
     abstract void run() throws IOException, MojoExecutionException, MojoFailureException;
@@ -135,12 +172,8 @@ abstract class HeddleMojo extends AbstractMojo {
         List<Path> own = pluginArtifacts.stream().map(artifact -> artifact.getFile().toPath()).toList();
         List<String> flags = new ArrayList<>(ofGoal);
         flags.addAll(jvmArguments == null ? List.of() : jvmArguments);
-        if (hangAfter != null) {
-            flags.add("-Dheddle.hangAfter=" + hangAfter);
-        }
-        if (allowNative != null) {
-            flags.add("-Dheddle.allowNative=" + allowNative);
-        }
+        Settings.about(Setting.Topic.JVM).stream().filter(values::has)
+                .forEach(setting -> flags.add("-D" + setting.property() + "=" + values.text(setting)));
         return new CommandLine(own, flags, host, getLog()::info);
     }
 
@@ -233,7 +266,7 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     final Path corpus() {
-        return relative(corpus.toPath());
+        return relative(values.get(Settings.CORPUS));
     }
 
     /** Deletes a goal's summaries of a module and of the whole build. Saved schedules are in subfolders, and stay. */

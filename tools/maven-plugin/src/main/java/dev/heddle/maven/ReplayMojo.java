@@ -3,6 +3,8 @@ package dev.heddle.maven;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Case;
 import dev.heddle.report.junit.TestReport.Status;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,11 @@ final class ReplayMojo extends HeddleMojo {
 
     /** The base folder of the schedules. A page is named after its schedule's path below this folder. */
     private Path folder;
+
+    @Override
+    List<Setting<?>> supportedSettings() {
+        return List.of(Settings.CORPUS);
+    }
 
     @Override
     void run() throws IOException, MojoExecutionException, MojoFailureException {

@@ -14,10 +14,10 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.junit.jupiter.api.Test;
 
 class ConfigurationElementsTest {
-    /** Returns a plugin whose goals have the parameters {@code executions} and {@code schedules}. */
+    /** Returns a plugin whose goals have the parameters {@code settings} and {@code schedules}. */
     private static PluginDescriptor goals() throws Exception {
         PluginDescriptor plugin = new PluginDescriptor();
-        for (String name : new String[] {"executions", "schedules"}) {
+        for (String name : new String[] {"settings", "schedules"}) {
             MojoDescriptor goal = new MojoDescriptor();
             goal.setGoal(name);
             goal.setPluginDescriptor(plugin);
@@ -40,7 +40,7 @@ class ConfigurationElementsTest {
         Plugin plugin = new Plugin();
         plugin.setConfiguration(configuration("excutions"));
         assertEquals("unknown element <excutions> in the configuration of heddle-maven-plugin; did you mean"
-                + " <executions>?", refusal(plugin));
+                + " <executions> within <settings>?", refusal(plugin));
 
         Plugin ofExecution = new Plugin();
         PluginExecution execution = new PluginExecution();
@@ -48,6 +48,17 @@ class ConfigurationElementsTest {
         ofExecution.addExecution(execution);
         assertEquals("unknown element <colour> in the configuration of heddle-maven-plugin; mvn heddle:help -Ddetail"
                 + " lists all parameters", refusal(ofExecution));
+    }
+
+    @Test
+    void aSettingWithChildElementsIsRefused() {
+        Xpp3Dom bugs = new Xpp3Dom("bugs");
+        bugs.addChild(new Xpp3Dom("bug"));
+        Xpp3Dom configuration = configuration("settings");
+        configuration.getChild("settings").addChild(bugs);
+        Plugin plugin = new Plugin();
+        plugin.setConfiguration(configuration);
+        assertEquals("the setting <bugs> has child elements; separate its values by commas", refusal(plugin));
     }
 
     private static String refusal(Plugin plugin) {

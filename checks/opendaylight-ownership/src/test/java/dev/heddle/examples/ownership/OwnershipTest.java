@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
 import dev.heddle.storyfiles.StoryFile;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,7 @@ class OwnershipTest {
     @Test
     void ownerStaysAfterItHasGivenUp() {
         AssertionError found = assertThrows(AssertionError.class, () -> Heddle.settings()
-                .schedule("schedules/stale-owner.schedule")
+                .schedule(Path.of("schedules/stale-owner.schedule"))
                 .check(OwnershipScenario::scenario));
         assertTrue(found.getMessage().contains("one-owner violated"), found.getMessage());
         StoryFile.check(found);

@@ -148,7 +148,8 @@ class ClusterTest {
 
     private static AssertionError finds(String violation, ScenarioSupplier scenario) {
         AssertionError found =
-                assertThrows(AssertionError.class, () -> Heddle.settings().minimizeTime("5s").check(scenario));
+                assertThrows(AssertionError.class,
+                        () -> Heddle.settings().minimizeTime(Duration.ofSeconds(5)).check(scenario));
         assertTrue(found.getMessage().contains(violation), found.getMessage());
         return found;
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.Heddle;
 import dev.heddle.api.Check;
 import dev.heddle.storyfiles.StoryFile;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -33,7 +34,7 @@ class WebShopTest {
     }
 
     private static Check replaying(String schedule) {
-        return Heddle.settings().schedule("schedules/" + schedule + ".schedule");
+        return Heddle.settings().schedule(Path.of("schedules", schedule + ".schedule"));
     }
 
     private static void assertFails(String property, Executable check) {

@@ -5,6 +5,8 @@ import dev.heddle.harness.secret.Secrets;
 import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -26,21 +29,25 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The command-line settings that all processes of a campaign must share. */
 final class CommandSettings {
     /** The options that may differ between processes. */
-    private static final Set<String> OWN = Set.of(
-            "--join", "--bind", "--share", "--merged", "--out", "--jobs", "--json", "--quiet", "--debug",
-            "--verbose", "--no-minimize", "--classpath", "--help", "--version");
+    private static final Set<String> OWN = options(setting -> setting.topic() == Setting.Topic.PROCESS,
+            "--join", "--bind", "--merged", "--out", "--json", "--quiet", "--debug", "--verbose", "--classpath",
+            "--help", "--version");
 
     /**
      * The options that {@code merge} takes from a part file, which may come from a stranger. None of them names a file.
      * The options that do are given to {@code merge} on its own command line.
      */
-    static final Set<String> RECORDED = Set.of(
-            "--bug", "--nodes", "--network", "--timing", "--latency", "--begins-at", "--target-option", "--strategy",
-            "--seed", "--faults", "--weights", "--commands", "--max-deliveries", "--virtual-time", "--rounds",
-            "--invariant", "--skip-invariant", "--check-every", "--executions", "--time", "--keep-going", "--coverage",
-            "--explore", "--minimize-time");
+    static final Set<String> RECORDED = options(
+            setting -> Settings.ofFuzz().contains(setting) && !OWN.contains(setting.option())
+                    && !setting.type().isPath(),
+            "--coverage");
 
     private CommandSettings() {}
+
+    private static Set<String> options(Predicate<Setting<?>> settings, String... others) {
+        return Stream.concat(Settings.all().stream().filter(settings).map(Setting::option), Stream.of(others))
+                .collect(Collectors.toUnmodifiableSet());
+    }
 
     /** @param classPath the jars and folders of the user's scenario */
     static CampaignSettings of(CommandSpec command, List<Path> classPath) {

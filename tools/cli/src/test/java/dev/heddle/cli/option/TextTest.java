@@ -1,10 +1,8 @@
 package dev.heddle.cli.option;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.heddle.runner.Nearest;
-import dev.heddle.runner.UsageException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,12 +15,5 @@ class TextTest {
         assertEquals("unknown bug 'raft-54'; did you mean raft-45?" + known, Nearest.unknown("bug", "raft-54", BUGS));
         assertEquals("unknown bug 'raft-99'" + known, Nearest.unknown("bug", "raft-99", BUGS));
         assertEquals("unknown bug 'x' (known: none)", Nearest.unknown("bug", "x", List.of()));
-    }
-
-    @Test
-    void invalidDurationIsRejectedWithAnExample() {
-        assertEquals(30_000_000_000L, DurationOption.nanos("--time", "30s"));
-        assertEquals("invalid duration 'soon' for --time; write a positive number and a unit: 500ms, 30s, 5m or 1h",
-                assertThrows(UsageException.class, () -> DurationOption.nanos("--time", "soon")).getMessage());
     }
 }

@@ -1,0 +1,119 @@
+package dev.heddle.runner.settings;
+
+import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.runner.UsageException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Reads settings from the properties and the environment variables of a build, and rejects unknown names. */
+public final class BuildProperties {
+    private static final String JUNIT_FILE = "junit-platform.properties";
+
+    /**
+     * The properties that are not settings: the parameters of the Maven plugin, which Maven also passes to tests, those
+     * by which Heddle's tools start each other, and the usual name for Heddle's version in a build.
+     */
+    private static final List<String> OTHERS = List.of(
+            "arguments", "jvmArguments", "out", "reports", "scenarios", "schedules", "skip",
+            "command", "log", "module", "noStatus", "replay", "test", "testCommand", "version");
+
+    /** The environment variables of Heddle that are not settings. */
+    private static final List<String> OTHER_VARIABLES = List.of("HEDDLE_CACHE", "HEDDLE_JAVA_OPTIONS",
+            "HEDDLE_JOIN_SECRET", "HEDDLE_MASKED_OPTIONS", "HEDDLE_PARENT_PID", "HEDDLE_POSTGRES");
+
+    private BuildProperties() {}
+
+    /**
+     * Returns the settings of the tests in this JVM. Properties and environment variables override
+     * {@value #JUNIT_FILE}.
+     *
+     * @param properties returns the value of a property, or null
+     * @throws UsageException if a name is unknown, or a value is invalid
+     */
+    public static SettingValues ofThisJvm(UnaryOperator<String> properties) {
+        Properties file = junitFile();
+        requireKnown(file.stringPropertyNames());
+        requireKnown(System.getProperties().stringPropertyNames());
+        SettingValues values = read(file::getProperty, Map.of()).overriddenBy(read(properties, System.getenv()));
+        for (Setting<?> setting : Settings.about(Setting.Topic.JVM)) {
+            if (values.has(setting) && System.getProperty(setting.property()) == null) {
+                throw new UsageException(values.spelling(setting) + " has no effect here, because it applies to the"
+                        + " whole JVM; start the JVM of the tests with -D" + setting.property() + "="
+                        + values.text(setting));
+            }
+        }
+        return values;
+    }
+
+    /**
+     * Returns the settings in some properties, or else in their environment variables.
+     *
+     * @param properties returns the value of a property, or null
+     * @throws UsageException if a value is invalid, or the name of a variable is misspelled
+     */
+    public static SettingValues read(UnaryOperator<String> properties, Map<String, String> environment) {
+        new TreeSet<>(environment.keySet()).forEach(BuildProperties::requireNoTypo);
+        SettingValues values = SettingValues.NONE;
+        for (Setting<?> setting : Settings.all()) {
+            String property = properties.apply(setting.property());
+            // CI systems set a variable that has no value to the empty string, which must not switch a flag on.
+            String variable = environment.getOrDefault(setting.variable(), "");
+            if (property != null) {
+                values = values.withText(setting, setting.property(), property);
+            } else if (!variable.isBlank()) {
+                values = values.withText(setting, setting.variable(), variable);
+            }
+        }
+        return values;
+    }
+
+    /** Rejects the unknown ones among those properties that begin with {@value Setting#PREFIX}. */
+    public static void requireKnown(Collection<String> properties) {
+        List<String> known = Stream.concat(Settings.all().stream().map(Setting::name), OTHERS.stream()).toList();
+        for (String property : new TreeSet<>(properties)) {
+            String name = property.startsWith(Setting.PREFIX) ? property.substring(Setting.PREFIX.length()) : null;
+            if (name != null && !known.contains(name)) {
+                throw new UsageException("unknown property -D" + property + Likeness.nearest(name, known)
+                        .map(near -> "; did you mean -D" + Setting.PREFIX + near + "?")
+                        .orElse("; docs/settings.md lists all settings"));
+            }
+        }
+    }
+
+    /** Rejects a variable that resembles a setting. Others, such as {@code HEDDLE_HOME}, may be the user's own. */
+    private static void requireNoTypo(String variable) {
+        String prefix = Setting.variable(Setting.PREFIX);
+        if (variable.toUpperCase(Locale.ROOT).startsWith(prefix) && !OTHER_VARIABLES.contains(variable)) {
+            List<String> known = Settings.all().stream().map(one -> one.name().toUpperCase(Locale.ROOT)).toList();
+            Optional<String> near =
+                    Likeness.nearest(variable.substring(prefix.length()).toUpperCase(Locale.ROOT), known);
+            near.map(prefix::concat).filter(meant -> !meant.equals(variable)).ifPresent(meant -> {
+                throw new UsageException("unknown environment variable " + variable + "; did you mean " + meant + "?");
+            });
+        }
+    }
+
+    /** Reads JUnit's file of configuration parameters, whose names JUnit does not reveal to extensions. */
+    private static Properties junitFile() {
+        Properties values = new Properties();
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        try (InputStream file = loader == null ? null : loader.getResourceAsStream(JUNIT_FILE)) {
+            if (file != null) {
+                values.load(file);
+            }
+            return values;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + JUNIT_FILE, e);
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package dev.heddle.runner.settings;
+
+import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.Checks;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.secret.SecretOptions;
+import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Limits;
+import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.minimizer.MinimizerOptions;
+import dev.heddle.runner.Choices;
+import dev.heddle.runner.Distribution;
+import dev.heddle.runner.FuzzRun;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns the settings for a scenario into the header and the options of its search, for all ways in. */
+public record SearchSettings(SettingValues values) {
+    private static final String NO_BUG = "none";
+    private static final long EXECUTIONS_IN_BUILD = 1_000;
+
+    /** Returns the settings of a search in a build. By default it is not timed, so its result is always the same. */
+    public static SearchSettings inBuild(SettingValues values) {
+        return new SearchSettings(
+                values.with(Settings.SEED, values.seed()).withDefaultLimit(Settings.EXECUTIONS, EXECUTIONS_IN_BUILD));
+    }
+
+    /** Returns a random seed that is short enough to type. */
+    public static long freshSeed() {
+        return new Random().nextInt(1_000_000_000);
+    }
+
+    /** Returns the name of the search as a test case. */
+    public String caseName() {
+        return "fuzz seed " + values.seed()
+                + values.find(Settings.EXECUTIONS).map(most -> ", " + Quantity.of(most, "execution")).orElse("")
+                + (values.has(Settings.TIME) ? ", " + values.text(Settings.TIME) : "");
+    }
+
+    /** Returns the header with which a target is opened for new executions; see {@link #complete}. */
+    public Header header(String target, long seed) {
+        return withChecks(Header.of(target, values.get(Settings.NODES), seed)
+                .withNetwork(values.get(Settings.NETWORK)).withBugs(bugs()).withTargetOptions(targetOptions(target))
+                .withTiming(timing(Timing.ASYNCHRONOUS)));
+    }
+
+    /** Returns a header with the given invariants, if any. Selecting an invariant overrides a recorded skip. */
+    public Header withChecks(Header header) {
+        Checks recorded = header.checks();
+        List<String> selected = values.get(Settings.INVARIANTS);
+        Stream<String> stillSkipped = recorded.skipped().stream().filter(id -> !selected.contains(id));
+        return header.withChecks(new Checks(selected.isEmpty() ? recorded.invariants() : selected,
+                Stream.concat(stillSkipped, values.get(Settings.SKIP_INVARIANTS).stream()).distinct().toList(),
+                recorded.every()));
+    }
+
+    /** Returns the seeded bugs without 'none'. */
+    public List<String> bugs() {
+        List<String> given = values.get(Settings.BUGS);
+        if (given.contains(NO_BUG) && given.size() > 1) {
+            String name = values.spelling(Settings.BUGS);
+            throw new UsageException(name + " none cannot be combined with another " + name);
+        }
+        return given.stream().filter(id -> !id.equals(NO_BUG)).distinct().toList();
+    }
+
+    private SortedMap<String, String> targetOptions(String target) {
+        SortedMap<String, String> options = new TreeMap<>();
+        for (String given : values.get(Settings.TARGET_OPTIONS)) {
+            String name = values.spelling(Settings.TARGET_OPTIONS);
+            String masked = SecretOptions.GIVEN.maskAndKeep(target, given);
+            String[] parts = masked.split("=", 2);
+            if (parts[0].isEmpty() || given.chars().anyMatch(Character::isWhitespace)) {
+                throw new UsageException(name + " '" + masked + "' must be K or K=V, without spaces");
+            } else if (options.put(parts[0], parts.length == 1 ? "" : parts[1]) != null) {
+                throw new UsageException(name + " '" + parts[0] + "' is given twice; leave one out");
+            }
+        }
+        return options;
+    }
+
+    /** Returns the given timing, or else the preferred one. A latency implies simulated time. */
+    private Timing timing(Timing preferred) {
+        Timing.Model model = values.find(Settings.TIMING).orElse(Timing.Model.SIMULATED);
+        if (values.has(Settings.LATENCY) && model != Timing.Model.SIMULATED) {
+            throw new UsageException("the latency '" + values.text(Settings.LATENCY)
+                    + "' has no effect with the timing '" + model.id() + "'; leave one out");
+        }
+        boolean given = values.has(Settings.TIMING) || values.has(Settings.LATENCY);
+        return (given ? new Timing(model, values.get(Settings.LATENCY)) : preferred)
+                .withBeginsAt(values.find(Settings.BEGINS_AT).orElse(null));
+    }
+
+    /**
+     * Gives a newly opened target the options that its seeded bugs need, and by default its preferred timing.
+     *
+     * @throws UsageException if the target ignores the given number of nodes
+     */
+    public ResolvedTarget complete(ResolvedTarget opened) {
+        ResolvedTarget resolved = opened.withOptionsOfBugs();
+        if (values.has(Settings.NODES)) {
+            resolved.checkNodes(values.spelling(Settings.NODES), values.get(Settings.NODES));
+        }
+        return resolved.withTiming(timing(resolved.target().preferences().timing()));
+    }
+
+    /** Returns the plan of a search. A part of a search leaves its finds as they are, for {@code merge} to minimize. */
+    public FuzzRun.Plan plan(ResolvedTarget resolved, boolean coverage, Distribution distribution) {
+        MinimizerOptions minimizing = values.get(Settings.NO_MINIMIZE) || distribution.isPart()
+                ? null
+                : new MinimizerOptions(
+                        values.jobs(), MinimizerOptions.QUICK_REPLAYS, values.limit(Settings.MINIMIZE_TIME));
+        return new FuzzRun.Plan(campaign(resolved), coverage, minimizing, distribution,
+                values.find(Settings.ACCEPT).map(this::acceptedCauses).orElse(Set.of()));
+    }
+
+    private Set<String> acceptedCauses(Path file) {
+        try {
+            return Files.readAllLines(file).stream().map(String::strip).collect(Collectors.toSet());
+        } catch (IOException e) {
+            throw new UsageException(
+                    values.spelling(Settings.ACCEPT) + ": cannot read " + file + ": " + FileErrors.words(e), e);
+        }
+    }
+
+    /** Returns the options with which executions of a target are generated and checked. */
+    public CampaignOptions campaign(ResolvedTarget resolved) {
+        Header header = resolved.header();
+        return new CampaignOptions(header, Set.copyOf(resolved.invariants()),
+                RunOptions.of(header).withLimits(limits(resolved.target(), header.timing())),
+                Choices.strategy(values.get(Settings.STRATEGY), header.timing()), events(resolved.target(), header),
+                values.limit(Settings.EXECUTIONS), values.limit(Settings.TIME), values.jobs(),
+                values.get(Settings.KEEP_GOING));
+    }
+
+    private Limits limits(Target target, Timing timing) {
+        Limits limits = Choices.limits(
+                values.find(Settings.MAX_DELIVERIES).orElse(0L), values.limit(Settings.VIRTUAL_TIME), target, timing);
+        if (values.find(Settings.ROUNDS).orElse(1) > 1 && !timing.simulated()) {
+            throw new UsageException(values.spelling(Settings.ROUNDS)
+                    + " needs simulated time; leave it out, or use the timing 'simulated'");
+        }
+        return values.find(Settings.ROUNDS).map(limits::withRounds).orElse(limits);
+    }
+
+    private FuzzSettings events(Target target, Header header) {
+        Set<FaultKind> faults = Choices.faults(values.get(Settings.FAULTS), target, header.network());
+        Map<String, Double> weights = new TreeMap<>(target.preferences().weights());
+        values.get(Settings.WEIGHTS).forEach((move, weight) -> {
+            if (weight > 0) {
+                requireFaultOn(move, faults, header.network());
+            }
+            if (header.timing().simulated() && Strategies.isOrder(move)) {
+                throw new UsageException(noEffect(move) + " in simulated time, where everything happens when it is"
+                        + " due; leave it out, or use the timing 'asynchronous'");
+            }
+            weights.put(move, weight);
+        });
+        return new FuzzSettings(target.workload(), target.clients(),
+                values.find(Settings.COMMANDS).orElse(target.preferences().commands()), faults, weights);
+    }
+
+    /** Rejects a weight for a fault that is off. */
+    private void requireFaultOn(String move, Set<FaultKind> faults, NetworkKind network) {
+        Optional<FaultKind> fault = Faults.ofMove(move);
+        if (fault.isEmpty() || faults.contains(fault.get())) {
+            return;
+        }
+        String problem = noEffect(move) + ": the fault '" + fault.get().id() + "' ";
+        if (!fault.get().existsOn(network)) {
+            throw new UsageException(problem + "does not exist on a " + network.id() + " network; leave it out");
+        }
+        Set<FaultKind> wanted = new LinkedHashSet<>(faults);
+        wanted.add(fault.get());
+        throw new UsageException(problem + "is off; switch it on with " + Settings.FAULTS.option() + " "
+                + String.join(",", Faults.ids(wanted)));
+    }
+
+    private String noEffect(String move) {
+        return values.spelling(Settings.WEIGHTS) + " '" + move + "' has no effect";
+    }
+}

@@ -1,0 +1,72 @@
+package dev.heddle.runner.settings;
+
+import java.util.Locale;
+
+/**
+ * A row of the table of {@link Settings}.
+ *
+ * @param name the name in camel case, from which all other spellings are derived
+ * @param help one or two sentences. They describe the default if the type has none.
+ */
+public record Setting<T>(String name, ValueType<T> type, Role role, String help) {
+    /** The prefix of all system properties. */
+    public static final String PREFIX = "heddle.";
+
+    /** The runs that a setting applies to. */
+    public enum Scope {
+        SCENARIOS, EXISTING_TESTS, BOTH
+    }
+
+    /** The subject of a setting. It decides which commands have the setting, and where the reference page lists it. */
+    public enum Topic {
+        /** The system under test. A schedule records these settings. */
+        TARGET,
+        /** The generation of each execution. */
+        EXECUTION,
+        /** The invariants, which can also be changed for a saved schedule. */
+        CHECKS,
+        /** The search as a whole. */
+        SEARCH,
+        /** The work of one process. Only these settings may differ among the processes that share a search. */
+        PROCESS,
+        /** The whole JVM. The code that needs such a setting reads its system property. */
+        JVM
+    }
+
+    /** The scope and the topic of a setting. */
+    public record Role(Scope scope, Topic topic) {}
+
+    /** Returns true if this setting has an effect on a kind of run. */
+    public boolean appliesTo(Scope run) {
+        return role.scope == Scope.BOTH || role.scope == run;
+    }
+
+    public Topic topic() {
+        return role.topic;
+    }
+
+    /** Returns the option, such as {@code --max-deliveries}. An option that is repeated for each value is singular. */
+    public String option() {
+        String words = name.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+        return "--" + (type.arity() == ValueType.Arity.REPEATED ? words.replaceFirst("s$", "") : words);
+    }
+
+    /** Returns the system property, such as {@code heddle.maxDeliveries}. */
+    public String property() {
+        return PREFIX + name;
+    }
+
+    /** Returns the environment variable, such as {@code HEDDLE_MAXDELIVERIES}. */
+    public String variable() {
+        return variable(property());
+    }
+
+    static String variable(String property) {
+        return property.replace('.', '_').toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns the help, followed by the default if that is a constant. */
+    public String description() {
+        return help + type.defaultText().map(text -> " Default: " + text + ".").orElse("");
+    }
+}

@@ -1,0 +1,147 @@
+package dev.heddle.runner.settings;
+
+import dev.heddle.runner.Nearest;
+import dev.heddle.runner.UsageException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The settings that a user has given. Instances are immutable, and contain only valid values. */
+public final class SettingValues {
+    public static final SettingValues NONE = new SettingValues(Map.of());
+
+    /** The seed of a run for which none is given or drawn. */
+    private static final long DEFAULT_SEED = 1;
+
+    private final Map<Setting<?>, Given> given;
+
+    /** @param spelling the name by which the user has given the setting, such as {@code HEDDLE_SEED} */
+    private record Given(String spelling, List<String> texts) {}
+
+    private SettingValues(Map<Setting<?>, Given> given) {
+        this.given = given;
+    }
+
+    /**
+     * Returns the setting with a name.
+     *
+     * @throws UsageException if it is not among the known settings; the message suggests the nearest
+     */
+    public static Setting<?> named(String name, List<Setting<?>> known) {
+        List<String> names = known.stream().map(Setting::name).toList();
+        return known.get(names.indexOf(Nearest.checked("setting", name, names)));
+    }
+
+    /**
+     * Returns a copy in which a setting has the given values.
+     *
+     * @param spelling the name of the setting in error messages
+     * @throws UsageException if a value is invalid
+     */
+    public SettingValues with(Setting<?> setting, String spelling, List<String> texts) {
+        Given entry = new Given(spelling, List.copyOf(texts));
+        parse(setting, entry);
+        Map<Setting<?>, Given> copy = new LinkedHashMap<>(given);
+        copy.put(setting, entry);
+        return new SettingValues(copy);
+    }
+
+    /** Returns a copy in which a setting has a value that Heddle has chosen. */
+    public SettingValues with(Setting<?> setting, Object value) {
+        return with(setting, setting.name(), List.of(value.toString()));
+    }
+
+    /** Like {@link #with}, for the text of a property. Commas separate values, and a blank text gives none. */
+    public SettingValues withText(Setting<?> setting, String spelling, String text) {
+        if (text.isBlank() && setting.type().arity() != ValueType.Arity.FLAG) {
+            return this;
+        }
+        boolean fresh = setting.equals(Settings.SEED) && text.strip().equals("fresh");
+        List<String> texts = List.of(fresh ? Long.toString(SearchSettings.freshSeed()) : text.strip());
+        return with(setting, spelling, setting.type().isMultiple() ? ValueType.split(texts) : texts);
+    }
+
+    /** Returns a copy with a limit for the search, unless it has a time or a number of executions already. */
+    public SettingValues withDefaultLimit(Setting<Long> limit, Object value) {
+        return has(Settings.TIME) || has(Settings.EXECUTIONS) ? this : with(limit, value);
+    }
+
+    /** Returns a copy that has no values for some settings. */
+    public SettingValues without(Setting<?>... settings) {
+        Map<Setting<?>, Given> copy = new LinkedHashMap<>(given);
+        List.of(settings).forEach(copy::remove);
+        return new SettingValues(copy);
+    }
+
+    /**
+     * Returns these settings, replaced by those of a source with higher precedence. Its time also replaces the number
+     * of executions, which would otherwise end a longer search early.
+     */
+    public SettingValues overriddenBy(SettingValues other) {
+        SettingValues kept = other.has(Settings.TIME) ? without(Settings.EXECUTIONS) : this;
+        Map<Setting<?>, Given> copy = new LinkedHashMap<>(kept.given);
+        copy.putAll(other.given);
+        return new SettingValues(copy);
+    }
+
+    public boolean has(Setting<?> setting) {
+        return given.containsKey(setting);
+    }
+
+    /** Returns the given value, or else the default of the setting's type. */
+    public <T> Optional<T> find(Setting<T> setting) {
+        return has(setting) ? Optional.of(parse(setting, given.get(setting))) : setting.type().defaultValue();
+    }
+
+    /** Returns the value of a flag, of a list, or of a setting that has a default. */
+    public <T> T get(Setting<T> setting) {
+        return find(setting).orElseThrow();
+    }
+
+    public long seed() {
+        return find(Settings.SEED).orElse(DEFAULT_SEED);
+    }
+
+    public int jobs() {
+        return find(Settings.JOBS).orElse(Runtime.getRuntime().availableProcessors());
+    }
+
+    /** Returns the value of a limit, or {@link Long#MAX_VALUE} if there is none. */
+    public long limit(Setting<Long> setting) {
+        return find(setting).orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns the name by which a given setting was given. */
+    public String spelling(Setting<?> setting) {
+        return given.get(setting).spelling;
+    }
+
+    /** Returns the text of a given setting, as a property would have it. */
+    public String text(Setting<?> setting) {
+        return String.join(",", given.get(setting).texts);
+    }
+
+    /** Returns those of some settings that are given, as arguments of a command line. */
+    public List<String> arguments(Collection<Setting<?>> settings) {
+        return settings.stream().filter(this::has).flatMap(setting -> arguments(setting).stream()).toList();
+    }
+
+    private List<String> arguments(Setting<?> setting) {
+        if (setting.type().arity() == ValueType.Arity.FLAG) {
+            return get(setting).equals(true) ? List.of(setting.option()) : List.of();
+        }
+        return given.get(setting).texts.stream().flatMap(text -> List.of(setting.option(), text).stream()).toList();
+    }
+
+    private static <T> T parse(Setting<T> setting, Given given) {
+        try {
+            return setting.type().parser().apply(given.texts);
+        } catch (ValueType.Malformed e) {
+            throw new UsageException(given.spelling + " " + e.getMessage(), e);
+        } catch (IllegalArgumentException | UsageException e) {
+            throw new UsageException(e.getMessage(), e).about(given.spelling);
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package dev.heddle.runner.settings;
+
+import static dev.heddle.runner.settings.Setting.Scope.BOTH;
+import static dev.heddle.runner.settings.Setting.Scope.EXISTING_TESTS;
+import static dev.heddle.runner.settings.Setting.Scope.SCENARIOS;
+import static dev.heddle.runner.settings.Setting.Topic.CHECKS;
+import static dev.heddle.runner.settings.Setting.Topic.EXECUTION;
+import static dev.heddle.runner.settings.Setting.Topic.JVM;
+import static dev.heddle.runner.settings.Setting.Topic.PROCESS;
+import static dev.heddle.runner.settings.Setting.Topic.SEARCH;
+import static dev.heddle.runner.settings.Setting.Topic.TARGET;
+import static dev.heddle.runner.settings.ValueType.Arity.LIST;
+import static dev.heddle.runner.settings.ValueType.Arity.REPEATED;
+import static dev.heddle.runner.settings.ValueType.DURATION;
+import static dev.heddle.runner.settings.ValueType.FILE;
+import static dev.heddle.runner.settings.ValueType.FLAG;
+import static dev.heddle.runner.settings.ValueType.FOLDER;
+import static dev.heddle.runner.settings.ValueType.choice;
+import static dev.heddle.runner.settings.ValueType.names;
+import static dev.heddle.runner.settings.ValueType.number;
+import static dev.heddle.runner.settings.ValueType.of;
+import static dev.heddle.runner.settings.ValueType.texts;
+
+import dev.heddle.harness.schedule.Latency;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.StartDate;
+import dev.heddle.harness.schedule.Timing.Model;
+import dev.heddle.runner.Share;
+import dev.heddle.runner.settings.Setting.Role;
+import dev.heddle.runner.settings.Setting.Scope;
+import dev.heddle.runner.settings.Setting.Topic;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The table of all settings. A row makes a setting an option of the command line, a system property, an environment
+ * variable, an element of Maven's configuration, a name for {@code Check.set}, and a row of docs/settings.md.
+ */
+public final class Settings {
+    private static final List<Setting<?>> ALL = new ArrayList<>();
+
+    public static final Setting<List<String>> BUGS = add("bugs", new Role(SCENARIOS, TARGET),
+            names("ID", REPEATED),
+            "The seeded bugs to switch on, or 'none'. Default: none, or as recorded in a schedule.");
+
+    public static final Setting<List<String>> TARGET_OPTIONS = add("targetOptions", new Role(SCENARIOS, TARGET),
+            texts("K[=V]"),
+            "The scenario's own options.");
+
+    public static final Setting<Integer> NODES = add("nodes", new Role(SCENARIOS, TARGET),
+            number(1, 1_000).withDefault("4"),
+            "The number of nodes, unless the scenario has a fixed number.");
+
+    public static final Setting<NetworkKind> NETWORK = add("network", new Role(SCENARIOS, TARGET),
+            choice("network", NetworkKind.values(), NetworkKind::id).withDefault("fifo"),
+            "fifo keeps messages in order, like TCP; udp loses, duplicates and reorders them.");
+
+    public static final Setting<Model> TIMING = add("timing", new Role(SCENARIOS, TARGET),
+            choice("timing", Model.values(), Model::id),
+            "In asynchronous time, messages take any time and timers fire at any time; in simulated time,"
+                    + " messages have latencies and timers fire when due. Default: the scenario's, usually simulated.");
+
+    public static final Setting<Latency> LATENCY = add("latency", new Role(SCENARIOS, TARGET),
+            of("PROFILE", Latency::parse).withDefault("datacenter"),
+            "The latencies in simulated time: datacenter, wan, lossy, or a range such as 1ms..50ms.");
+
+    public static final Setting<StartDate> BEGINS_AT = add("beginsAt", new Role(BOTH, TARGET),
+            of("DATE", StartDate::parse),
+            "The time at which the clock begins, such as 2028-02-29 or 2028-02-29T23:59:30Z. Default: the"
+                    + " scenario's, or else 2026-01-01.");
+
+    public static final Setting<List<String>> FAULTS = add("faults", new Role(SCENARIOS, EXECUTION),
+            names("LIST|none|all", LIST),
+            "The faults to inject. 'all' adds the network's non-Byzantine faults to the default. Default:"
+                    + " those that the scenario tolerates.");
+
+    public static final Setting<Map<String, Double>> WEIGHTS = add("weights", new Role(SCENARIOS, EXECUTION),
+            ValueType.WEIGHTS,
+            "The relative weights of events, such as command=5,crash=0.1. Default: random for each execution.");
+
+    public static final Setting<Integer> COMMANDS = add("commands", new Role(SCENARIOS, EXECUTION),
+            number(0, Integer.MAX_VALUE),
+            "The maximum number of commands in an execution. Default: random for each execution.");
+
+    public static final Setting<Long> MAX_DELIVERIES = add("maxDeliveries", new Role(SCENARIOS, EXECUTION),
+            number(1),
+            "The maximum number of deliveries in an execution. Replaces both limits of the scenario.");
+
+    public static final Setting<Long> VIRTUAL_TIME = add("virtualTime", new Role(SCENARIOS, EXECUTION),
+            DURATION,
+            "The virtual time of an execution before its fair end. Replaces both limits of the scenario.");
+
+    public static final Setting<Integer> ROUNDS = add("rounds", new Role(SCENARIOS, EXECUTION),
+            number(1, Integer.MAX_VALUE),
+            "The rounds of commands, faults and recovery in an execution. Default: the scenario's.");
+
+    public static final Setting<String> STRATEGY = add("strategy", new Role(SCENARIOS, EXECUTION),
+            of("NAME", text -> text).withDefault("random"),
+            "The strategy that orders messages in asynchronous time.");
+
+    public static final Setting<List<String>> INVARIANTS = add("invariants", new Role(SCENARIOS, CHECKS),
+            names("ID", REPEATED),
+            "The only invariants to check. Default: all, or as recorded in a schedule.");
+
+    public static final Setting<List<String>> SKIP_INVARIANTS = add("skipInvariants", new Role(SCENARIOS, CHECKS),
+            names("ID", REPEATED),
+            "The invariants not to check. Default: none, or as recorded in a schedule.");
+
+    public static final Setting<Long> SEED = add("seed", new Role(BOTH, SEARCH),
+            number(Long.MIN_VALUE),
+            "The seed of all random choices. In a build, 'fresh' draws a new seed. Default: 1, but fresh"
+                    + " for the commands fuzz and audit.");
+
+    public static final Setting<Long> EXECUTIONS = add("executions", new Role(BOTH, SEARCH),
+            number(1),
+            "The maximum number of executions. Default: no limit if a time is given; otherwise 100 for an"
+                    + " existing test, and 1,000 for a scenario in a build.");
+
+    public static final Setting<Long> TIME = add("time", new Role(BOTH, SEARCH),
+            DURATION,
+            "The time limit, such as 30s or 5m. Default: no limit, but 60s for the command fuzz if no"
+                    + " number of executions is given.");
+
+    public static final Setting<Boolean> KEEP_GOING = add("keepGoing", new Role(SCENARIOS, SEARCH),
+            FLAG,
+            "Continue after a violation, and keep one find of each kind.");
+
+    public static final Setting<Path> ACCEPT = add("accept", new Role(SCENARIOS, SEARCH),
+            FILE,
+            "A file with the causes of known finds, one on each line. The search only counts them.");
+
+    public static final Setting<Long> MINIMIZE_TIME = add("minimizeTime", new Role(SCENARIOS, SEARCH),
+            DURATION,
+            "The time limit for minimizing each find. Default: no limit.");
+
+    public static final Setting<Boolean> NO_MINIMIZE = add("noMinimize", new Role(SCENARIOS, PROCESS),
+            FLAG,
+            "Do not minimize finds.");
+
+    public static final Setting<Integer> JOBS = add("jobs", new Role(BOTH, PROCESS),
+            number(1, 1_024),
+            "The number of workers, which does not change the result. Default: all cores, but 1 for a"
+                    + " scenario within a test.");
+
+    public static final Setting<Path> CORPUS = add("corpus", new Role(BOTH, PROCESS),
+            FOLDER.withDefault("src/test/heddle"),
+            "The folder of the schedules that you keep, which builds and existing tests replay first.");
+
+    public static final Setting<Boolean> KEEP = add("keep", new Role(SCENARIOS, PROCESS),
+            FLAG,
+            "Copy a find into the corpus.");
+
+    public static final Setting<Path> SCHEDULE = add("schedule", new Role(BOTH, PROCESS),
+            FILE,
+            "Replay only this schedule in the test that it belongs to, instead of searching.");
+
+    public static final Setting<Share> SHARE = add("share", new Role(EXISTING_TESTS, PROCESS),
+            of("K/N", Share::parse),
+            "Run only the K-th of N parts of the test classes; the command merge combines the results.");
+
+    public static final Setting<Boolean> WRITE_KNOWN_FLAKY = add("writeKnownFlaky", new Role(EXISTING_TESTS, PROCESS),
+            FLAG,
+            "List the flaky tests in known-flaky.txt of the corpus, so that they no longer fail a run.");
+
+    public static final Setting<Boolean> ACCEPT_UNSUPPORTED = add(
+            "acceptUnsupported", new Role(EXISTING_TESTS, PROCESS),
+            FLAG,
+            "Let the run pass although Heddle cannot run some tests.");
+
+    public static final Setting<Long> HANG_AFTER = add("hangAfter", new Role(BOTH, JVM),
+            DURATION,
+            "The CPU time after which a handler counts as hanging. Default: 10s, and ten times that in the"
+                    + " replay of a violation.");
+
+    public static final Setting<List<String>> ALLOW_NATIVE = add("allowNative", new Role(BOTH, JVM),
+            names("LIST", LIST),
+            "Parts of the names of native libraries that only compute and may be loaded, such as snappy,lz4.");
+
+    private Settings() {}
+
+    private static <T> Setting<T> add(String name, Role role, ValueType<T> type, String help) {
+        Setting<T> setting = new Setting<>(name, type, role, help);
+        ALL.add(setting);
+        return setting;
+    }
+
+    /** Returns all settings, in the order of the table. */
+    public static List<Setting<?>> all() {
+        return List.copyOf(ALL);
+    }
+
+    /** Returns the settings with one of these topics. */
+    public static List<Setting<?>> about(Topic... topics) {
+        return ALL.stream().filter(setting -> List.of(topics).contains(setting.topic())).toList();
+    }
+
+    /** Returns the settings that one run of a kind can have. Those of the whole JVM are not among them. */
+    public static List<Setting<?>> ofRun(Scope kind) {
+        return ALL.stream().filter(setting -> setting.appliesTo(kind) && setting.topic() != JVM).toList();
+    }
+
+    /** Returns the settings of the command and the goal {@code fuzz}, which leave schedules to {@code replay}. */
+    public static List<Setting<?>> ofFuzz() {
+        return ofRun(SCENARIOS).stream().filter(setting -> !setting.equals(SCHEDULE)).toList();
+    }
+}

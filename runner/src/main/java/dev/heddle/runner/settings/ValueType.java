@@ -1,0 +1,154 @@
+package dev.heddle.runner.settings;
+
+import dev.heddle.harness.fuzz.Durations;
+import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.runner.Nearest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The type of a setting's value, with its default.
+ *
+ * @param label the placeholder for a value in the help, such as {@code N}
+ * @param parser parses the given texts; throws {@link IllegalArgumentException} or a usage error if one is invalid
+ * @param defaultText empty if there is no default, or if it depends on the run
+ */
+public record ValueType<T>(String label, Arity arity, Function<List<String>, T> parser, Optional<String> defaultText) {
+    static final ValueType<Boolean> FLAG = new ValueType<>("", Arity.FLAG, ValueType::flag, Optional.empty());
+
+    /** A duration in nanoseconds. */
+    static final ValueType<Long> DURATION = of("DUR", text -> Durations.nanos(text).orElseThrow(
+            () -> new Malformed("must be a duration, was '" + text + "'; " + Durations.FORM)));
+
+    static final ValueType<Path> FILE = of("FILE", Path::of);
+    static final ValueType<Path> FOLDER = of("DIR", Path::of);
+
+    static final ValueType<Map<String, Double>> WEIGHTS =
+            new ValueType<>("K=W", Arity.LIST, ValueType::weights, Optional.empty());
+
+    /** The way in which the command line takes values. A property always separates several values by commas. */
+    public enum Arity {
+        /** No value. */
+        FLAG,
+        /** One value. */
+        SINGLE,
+        /** Values that are separated by commas. */
+        LIST,
+        /** One value for each occurrence of the option. */
+        REPEATED
+    }
+
+    /** An invalid value. The message continues a sentence that begins with the name of the setting. */
+    static final class Malformed extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        Malformed(String predicate) {
+            super(predicate);
+        }
+    }
+
+    /** Returns the type of a single value. */
+    static <T> ValueType<T> of(String label, Function<String, T> parser) {
+        return new ValueType<>(label, Arity.SINGLE, texts -> parser.apply(single(texts)), Optional.empty());
+    }
+
+    static ValueType<Long> number(long least) {
+        return of("N", text -> inRange(text, least, Long.MAX_VALUE));
+    }
+
+    static ValueType<Integer> number(int least, int most) {
+        return of("N", text -> (int) inRange(text, least, most));
+    }
+
+    /** @param kind the noun for a value in error messages */
+    static <E> ValueType<E> choice(String kind, E[] values, Function<E, String> id) {
+        List<String> ids = Stream.of(values).map(id).toList();
+        return of(String.join("|", ids), text -> values[ids.indexOf(Nearest.checked(kind, text, ids))]);
+    }
+
+    /** Returns the type of a list of names, in which commas always separate. */
+    static ValueType<List<String>> names(String label, Arity arity) {
+        return new ValueType<>(label, arity, ValueType::split, Optional.empty());
+    }
+
+    /** Returns the type of a list of texts, each of which may contain commas on the command line. */
+    static ValueType<List<String>> texts(String label) {
+        return new ValueType<>(label, Arity.REPEATED, List::copyOf, Optional.empty());
+    }
+
+    ValueType<T> withDefault(String text) {
+        return new ValueType<>(label, arity, parser, Optional.of(text));
+    }
+
+    /** Returns true if a value is the name of a file or a folder. */
+    public boolean isPath() {
+        return label.equals(FILE.label) || label.equals(FOLDER.label);
+    }
+
+    /** Returns true if the type takes any number of values. */
+    public boolean isMultiple() {
+        return arity == Arity.LIST || arity == Arity.REPEATED;
+    }
+
+    /** Returns the value of a setting that is not given. A flag is then off, and a list is empty. */
+    Optional<T> defaultValue() {
+        return arity == Arity.SINGLE
+                ? defaultText.map(List::of).map(parser)
+                : Optional.of(parser.apply(arity == Arity.FLAG ? List.of("false") : List.of()));
+    }
+
+    static List<String> split(List<String> texts) {
+        return texts.stream().flatMap(text -> Stream.of(text.split(","))).map(String::strip).toList();
+    }
+
+    private static String single(List<String> texts) {
+        if (texts.size() != 1) {
+            throw new Malformed("takes one value, but got " + texts);
+        }
+        return texts.get(0);
+    }
+
+    /** Parses a flag. The JVM gives a property without a value the empty string. */
+    private static boolean flag(List<String> texts) {
+        String text = single(texts);
+        if (!text.matches("true|false|")) {
+            throw new Malformed("must be true or false, was '" + text + "'");
+        }
+        return !text.equals("false");
+    }
+
+    private static long inRange(String text, long least, long most) {
+        long value;
+        try {
+            value = Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw new Malformed("must be a number, was '" + text + "'");
+        }
+        if (value < least || value > most) {
+            boolean open = value < least && most >= Integer.MAX_VALUE;
+            throw new Malformed(
+                    "must be " + (open ? "at least " + least : "from " + least + " to " + most) + ", was " + value);
+        }
+        return value;
+    }
+
+    private static Map<String, Double> weights(List<String> texts) {
+        Map<String, Double> weights = new TreeMap<>();
+        for (String weight : split(texts)) {
+            String[] parts = weight.split("=", 2);
+            Nearest.checked("weight", parts[0], Strategies.moves());
+            if (parts.length < 2 || !parts[1].matches("[0-9]{1,9}(\\.[0-9]{1,9})?")) {
+                throw new Malformed("'" + weight + "' must be of the form KIND=NUMBER, as " + parts[0]
+                        + "=0.5 (digits and a point)");
+            } else if (weights.put(parts[0], Double.parseDouble(parts[1])) != null) {
+                throw new Malformed("'" + parts[0] + "' is given twice; leave one out");
+            }
+        }
+        return weights;
+    }
+}

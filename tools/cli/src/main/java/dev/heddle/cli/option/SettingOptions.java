@@ -1,0 +1,61 @@
+package dev.heddle.cli.option;
+
+import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.settings.ValueType;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The options of a command that stand for rows of the table of settings. */
+public record SettingOptions(List<Setting<?>> settings) {
+    /** Adds an option for each setting. The table parses the values, so picocli only collects their texts. */
+    public void addTo(CommandSpec command) {
+        for (Setting<?> setting : settings) {
+            ValueType<?> type = setting.type();
+            OptionSpec.Builder option = OptionSpec.builder(setting.option()).description(setting.description());
+            if (type.isMultiple()) {
+                option.paramLabel(type.label()).type(List.class).auxiliaryTypes(String.class);
+            } else if (type.arity() == ValueType.Arity.SINGLE) {
+                option.paramLabel(type.label()).type(type.isPath() ? File.class : String.class);
+            }
+            command.addOption(option.build());
+        }
+    }
+
+    /** Returns the values in a parsed command line. */
+    public SettingValues read(CommandSpec command) {
+        SettingValues values = SettingValues.NONE;
+        for (Setting<?> setting : settings) {
+            List<String> texts = command.findOption(setting.option()).stringValues();
+            if (!texts.isEmpty()) {
+                values = values.with(setting, setting.option(), texts);
+            }
+        }
+        return values;
+    }
+
+    /** Returns a warning for each property or variable that only a build would read. */
+    public List<String> ignored(Map<String, String> environment) {
+        List<String> warnings = new ArrayList<>();
+        for (Setting<?> setting : Settings.about(Setting.Topic.JVM)) {
+            if (environment.containsKey(setting.variable())) {
+                warnings.add(setting.variable() + " has no effect on the command line; put -D" + setting.property()
+                        + " into HEDDLE_JAVA_OPTIONS");
+            }
+        }
+        for (Setting<?> setting : settings) {
+            boolean isProperty = System.getProperty(setting.property()) != null;
+            if (isProperty || environment.containsKey(setting.variable())) {
+                warnings.add((isProperty ? "-D" + setting.property() : setting.variable())
+                        + " has no effect on the command line; use " + setting.option());
+            }
+        }
+        return Launch.isInBuild() ? List.of() : warnings;
+    }
+}
