@@ -161,7 +161,7 @@ public final class Coordinator implements AutoCloseable {
             }
             // The fair end has its own limits.
             if (system.isFinished() || !world.fairEnd().begun() && deliveriesUsedUp()) {
-                return ended(steps, strategy);
+                return ended(strategy);
             }
             action = strategy.choose(world);
             stuck = action == null && world.ready().isEmpty() && !world.network().hasServiceTraffic()
@@ -175,7 +175,7 @@ public final class Coordinator implements AutoCloseable {
 
         /** Runs the final checks. If they pass and the execution goes on, chooses the next action. */
         private Outcome roundEnded() {
-            Outcome result = ended(steps, strategy);
+            Outcome result = ended(strategy);
             if (!(result instanceof Outcome.Passed && strategy.fair() && world.fairEnd().isFollowed()) || stuck) {
                 return result;
             }
@@ -194,7 +194,7 @@ public final class Coordinator implements AutoCloseable {
             }
             reported = steps;
             listener.stepped(world.history().current(), world);
-            Violation violation = world.uncontrolled() == null ? check(steps) : null;
+            Violation violation = world.uncontrolled() == null ? check() : null;
             if (world.uncontrolled() != null) {
                 return new Outcome.Rejected(world.uncontrolled());
             }
@@ -220,36 +220,29 @@ public final class Coordinator implements AutoCloseable {
         }
     }
 
-    /** Checks any unchecked steps, runs the final checks, and returns the outcome. */
-    private Outcome ended(long steps, FairEndStrategy strategy) {
+    /** Runs the final checks, and returns the outcome. */
+    private Outcome ended(FairEndStrategy strategy) {
         // If the target promises no time to recover, the fair end between two rounds is only a rest.
         boolean fair = strategy.fair()
                 && (target.settleMillis() > 0 || !world.fairEnd().isFollowed() || strategy.missed() != null);
-        Violation violation = steps % options.checkEvery() == 0 || system.isPreempted() ? null : checkAll();
         if (world.fairEnd().isRunning() && !strategy.fair()) {
             monitors.cutOff();
         }
-        boolean broken = violation != null;
-        if (!broken) {
-            violation = strategy.missed() != null ? strategy.missed() : monitors.atEnd(fair);
-        }
+        Violation violation = strategy.missed() != null ? strategy.missed() : monitors.atEnd(fair);
         if (world.uncontrolled() != null) {
             return new Outcome.Rejected(world.uncontrolled());
         }
-        return violation == null ? new Outcome.Passed() : new Outcome.Violated(violation, fair && !broken);
+        return violation == null ? new Outcome.Passed() : new Outcome.Violated(violation, fair);
     }
 
-    private Violation check(long steps) {
+    private Violation check() {
         if (system.isPreempted()) {
             unchecked = true;
             return monitors.afterEvents(world.acted());
         } else if (unchecked) {
             return checkAll();
         }
-        if (options.checkEvery() == 1) {
-            return monitors.afterStep(world.acted());
-        }
-        return steps % options.checkEvery() == 0 || monitors.stepFailed() ? checkAll() : null;
+        return monitors.afterStep(world.acted());
     }
 
     private Violation checkAll() {

@@ -94,7 +94,7 @@ final class Monitors {
     }
 
     /** Returns true if the last step had an exception, a lost or changed message, a deadlock or a data race. */
-    boolean stepFailed() {
+    private boolean stepFailed() {
         return world.cluster().failure() != null || world.cluster().changedMessage() != null
                 || !world.cluster().lostMessages().isEmpty()
                 || world.cluster().deadlock() != null || world.cluster().race() != null;

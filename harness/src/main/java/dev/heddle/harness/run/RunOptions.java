@@ -9,18 +9,10 @@ import dev.heddle.harness.strategy.Limits;
  * The options of an execution.
  *
  * @param limits the length of an execution
- * @param checkEvery the number of steps between two checks of the invariants
  * @param freshSystems true to create a new actor system for each execution, false to reuse one with the same results
  */
-public record RunOptions(
-        NetworkKind network, Timing timing, Limits limits, int checkEvery, boolean freshSystems) {
+public record RunOptions(NetworkKind network, Timing timing, Limits limits, boolean freshSystems) {
     private static final long STEPS_PER_DELIVERY = 16;
-
-    public RunOptions {
-        if (checkEvery < 1) {
-            throw new IllegalArgumentException("checkEvery must be positive, was " + checkEvery);
-        }
-    }
 
     /**
      * Returns the maximum number of steps. Most faults are not deliveries, so a strategy could otherwise choose faults
@@ -34,31 +26,27 @@ public record RunOptions(
 
     /** Returns the options for replaying a schedule with this header. */
     public static RunOptions of(Header header) {
-        return on(header.network()).withTiming(header.timing()).withCheckEvery(header.checks().every());
+        return on(header.network()).withTiming(header.timing());
     }
 
     /** Returns the default options for a network. */
     public static RunOptions on(NetworkKind network) {
-        return new RunOptions(network, Timing.ASYNCHRONOUS, Limits.DEFAULT, 1, false);
+        return new RunOptions(network, Timing.ASYNCHRONOUS, Limits.DEFAULT, false);
     }
 
     public RunOptions withTiming(Timing other) {
-        return new RunOptions(network, other, limits, checkEvery, freshSystems);
+        return new RunOptions(network, other, limits, freshSystems);
     }
 
     public RunOptions withLimits(Limits other) {
-        return new RunOptions(network, timing, other, checkEvery, freshSystems);
+        return new RunOptions(network, timing, other, freshSystems);
     }
 
     public RunOptions withMaxDeliveries(long limit) {
         return withLimits(Limits.ofDeliveries(limit));
     }
 
-    RunOptions withCheckEvery(int steps) {
-        return new RunOptions(network, timing, limits, steps, freshSystems);
-    }
-
     public RunOptions withFreshSystems(boolean fresh) {
-        return new RunOptions(network, timing, limits, checkEvery, fresh);
+        return new RunOptions(network, timing, limits, fresh);
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class HeaderFormat {
     private static final List<String> REQUIRED = List.of("target", "nodes", "network", "seed");
     private static final List<String> OPTIONAL = List.of(
-            "bugs", "target-options", "timing", "begins-at", "invariants", "skip-invariants", "check-every",
+            "bugs", "target-options", "timing", "begins-at", "invariants", "skip-invariants",
             "servers", "violation", ScheduleOrigin.KEY);
     private static final int MAX_NODES = 1000;
 
@@ -47,9 +47,6 @@ final class HeaderFormat {
         }
         if (!header.checks().skipped().isEmpty()) {
             words(out, "skip-invariants", header.checks().skipped().stream().map(HeaderFormat::word));
-        }
-        if (header.checks().every() != 1) {
-            entry(out, "check-every", Integer.toString(header.checks().every()));
         }
         if (!header.servers().isEmpty()) {
             words(out, "servers", header.servers().stream().map(HeaderFormat::word));
@@ -113,8 +110,7 @@ final class HeaderFormat {
                         .withBeginsAt(parsed("begins-at", StartDate::parse, null)),
                 new Checks(
                         words("invariants").stream().map(Escapes::unescape).toList(),
-                        words("skip-invariants").stream().map(Escapes::unescape).toList(),
-                        lines.containsKey("check-every") ? (int) number("check-every", 1, Integer.MAX_VALUE) : 1),
+                        words("skip-invariants").stream().map(Escapes::unescape).toList()),
                 lines.containsKey("violation") ? value("violation") : "",
                 words("servers").stream().map(Escapes::unescape).toList());
     }

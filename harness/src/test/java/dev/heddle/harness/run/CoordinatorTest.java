@@ -100,17 +100,14 @@ class CoordinatorTest {
     @Test
     void aFailureReachesTheInvariantAtItsStep() {
         ToyTarget target = ToyTarget.of(1, Bug.NONE);
-        for (int checkEvery : new int[] {1, 1000}) {
-            try (Coordinator coordinator =
-                    new Coordinator(target, target.invariants(), FIFO.withCheckEvery(checkEvery))) {
-                Outcome outcome = coordinator.run(
-                        1,
-                        script("boot n1\ncommand c1 -> n1 boom\ndeliver c1 -> n1 boom #1\ncrash n1\n"),
-                        StepListener.NONE);
-                Violation violation = assertInstanceOf(Outcome.Violated.class, outcome).violation();
-                assertEquals("nothing-thrown IllegalStateException", violation.shape());
-                assertEquals(3, coordinator.world().history().performed().size());
-            }
+        try (Coordinator coordinator = new Coordinator(target, target.invariants(), FIFO)) {
+            Outcome outcome = coordinator.run(
+                    1,
+                    script("boot n1\ncommand c1 -> n1 boom\ndeliver c1 -> n1 boom #1\ncrash n1\n"),
+                    StepListener.NONE);
+            Violation violation = assertInstanceOf(Outcome.Violated.class, outcome).violation();
+            assertEquals("nothing-thrown IllegalStateException", violation.shape());
+            assertEquals(3, coordinator.world().history().performed().size());
         }
     }
 
@@ -151,7 +148,6 @@ class CoordinatorTest {
 
     private static final class Counting implements Invariant {
         final List<String> calls = new ArrayList<>();
-        int breaksAtCall = Integer.MAX_VALUE;
 
         @Override
         public String id() {
@@ -162,7 +158,7 @@ class CoordinatorTest {
         public Monitor newMonitor() {
             return (cluster, acted) -> {
                 calls.add(cluster.name(Math.max(acted, 0)) + (acted < 0 ? "?" : ""));
-                return calls.size() < breaksAtCall ? null : Violation.of(id(), List.of(), "");
+                return null;
             };
         }
     }
@@ -176,29 +172,6 @@ class CoordinatorTest {
             c.run(1, script(FIVE_STEPS), StepListener.NONE);
         }
         assertEquals(List.of("n1", "n2", "n1?", "n1", "n1"), counting.calls);
-    }
-
-    @Test
-    void sparseChecksLookAtEveryNodeAndOnceMoreAtTheEnd() {
-        Counting counting = new Counting();
-        try (Coordinator c =
-                new Coordinator(ToyTarget.of(2, Bug.NONE), List.of(counting), FIFO.withCheckEvery(2))) {
-            c.run(1, script(FIVE_STEPS), StepListener.NONE);
-            assertEquals(List.of("n1", "n2", "n1", "n2", "n1", "n2"), counting.calls);
-            counting.calls.clear();
-            c.run(1, script("boot n1\nboot n2\n"), StepListener.NONE);
-            assertEquals(List.of("n1", "n2"), counting.calls);
-        }
-    }
-
-    @Test
-    void violationAfterTheLastSparseCheckIsFound() {
-        Counting counting = new Counting();
-        counting.breaksAtCall = 1;
-        try (Coordinator c =
-                new Coordinator(ToyTarget.of(2, Bug.NONE), List.of(counting), FIFO.withCheckEvery(100))) {
-            assertInstanceOf(Outcome.Violated.class, c.run(1, script(FIVE_STEPS), StepListener.NONE));
-        }
     }
 
     @Test
@@ -220,7 +193,6 @@ class CoordinatorTest {
     @Test
     void limitsMustBePositive() {
         assertThrows(IllegalArgumentException.class, () -> FIFO.withMaxDeliveries(0));
-        assertThrows(IllegalArgumentException.class, () -> FIFO.withCheckEvery(0));
     }
 
     @Test

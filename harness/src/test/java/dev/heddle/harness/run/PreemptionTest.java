@@ -140,10 +140,9 @@ class PreemptionTest {
 
     /** The trace of a replay has one more step for each preemption, in which it is planned. */
     @ParameterizedTest
-    @CsvSource({"ASYNCHRONOUS, 1", "SIMULATED, 1", "ASYNCHRONOUS, 4", "SIMULATED, 4"})
-    void aSearchInsertsItsPreemptionsIntoTheSchedule(Timing.Model model, int checkEvery) throws ScheduleException {
-        RunOptions options = RunOptions.on(NetworkKind.FIFO)
-                .withTiming(new Timing(model, Latency.DATACENTER)).withCheckEvery(checkEvery);
+    @CsvSource({"ASYNCHRONOUS", "SIMULATED"})
+    void aSearchInsertsItsPreemptionsIntoTheSchedule(Timing.Model model) throws ScheduleException {
+        RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(new Timing(model, Latency.DATACENTER));
         FuzzSettings settings = new FuzzSettings(TARGET.workload(), 2, 8, Set.of(), Map.of());
         int finds = 0;
         try (Coordinator search = new Coordinator(TARGET, TARGET.invariants(), options);

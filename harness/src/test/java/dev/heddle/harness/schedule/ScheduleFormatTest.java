@@ -32,7 +32,6 @@ class ScheduleFormatTest {
             timing: asynchronous
             invariants: election-safety log-matching
             skip-invariants: durability
-            check-every: 3
             violation: election-safety
 
             # found by hand
@@ -48,7 +47,7 @@ class ScheduleFormatTest {
         return new Schedule(
                 new Header(
                         "raft", 4, NetworkKind.UDP, -7, List.of("raft-45", "raft-46"), options, Timing.ASYNCHRONOUS,
-                        new Checks(List.of("election-safety", "log-matching"), List.of("durability"), 3),
+                        new Checks(List.of("election-safety", "log-matching"), List.of("durability")),
                         "election-safety", List.of()),
                 List.of(
                         new Boot("n1"),

@@ -71,8 +71,7 @@ public record SearchSettings(SettingValues values) {
         List<String> selected = values.get(Settings.INVARIANTS);
         Stream<String> stillSkipped = recorded.skipped().stream().filter(id -> !selected.contains(id));
         return header.withChecks(new Checks(selected.isEmpty() ? recorded.invariants() : selected,
-                Stream.concat(stillSkipped, values.get(Settings.SKIP_INVARIANTS).stream()).distinct().toList(),
-                recorded.every()));
+                Stream.concat(stillSkipped, values.get(Settings.SKIP_INVARIANTS).stream()).distinct().toList()));
     }
 
     /** Returns the seeded bugs without 'none'. */

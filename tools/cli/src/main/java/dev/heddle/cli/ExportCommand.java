@@ -1,25 +1,21 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
 import dev.heddle.report.export.Export;
 import dev.heddle.report.export.JsonEvents;
 import dev.heddle.report.export.Mermaid;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.schedule.RegressionTest;
-import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
-import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code heddle export}: a saved schedule in the format of another tool. */
-@Command(name = "export", description = "Export a saved schedule for another tool, or as a regression test.")
+@Command(name = "export", description = "Export a saved schedule for another tool.")
 final class ExportCommand extends Subcommand {
     private static final String OUT = "--output";
 
@@ -29,19 +25,8 @@ final class ExportCommand extends Subcommand {
     @Option(names = "--mermaid", description = "Write a Mermaid sequence diagram, for issues and Markdown.")
     private boolean mermaid;
 
-    @Option(names = "--json", description = "Export as JSON; with --junit, print the result as JSON.")
+    @Option(names = "--json", description = "Export as JSON.")
     private boolean json;
-
-    @Option(
-            names = "--junit",
-            description = "Copy the schedule into the corpus and write a JUnit 5 test that replays it.")
-    private boolean junit;
-
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            description = "With --junit: write the test into this source folder (default: print it).")
-    private String sources;
 
     @Option(names = {"-o", OUT}, paramLabel = "FILE", description = "The file to write (default: standard output).")
     private String out;
@@ -53,20 +38,15 @@ final class ExportCommand extends Subcommand {
     private boolean debug;
 
     ExportCommand() {
-        super(Settings.about(Setting.Topic.CHECKS), Settings.CORPUS);
+        super(Settings.about(Setting.Topic.CHECKS));
     }
 
     @Override
     public Integer call() {
-        classPath.check();
-        if (junit && !mermaid) {
-            exportTest();
-            return ExitCode.OK;
+        if (mermaid == json) {
+            throw new UsageException("choose one of --mermaid and --json");
         }
-        Export export = export();
-        if (sources != null) {
-            throw new UsageException("--out is the folder of --junit; write to a file with " + OUT);
-        }
+        Export export = mermaid ? new Mermaid() : new JsonEvents();
         if (out != null) {
             TextFile.check(OUT, out, file);
         }
@@ -86,28 +66,5 @@ final class ExportCommand extends Subcommand {
             output().result(recorded.json().put("export", out));
         }
         return recorded.exit();
-    }
-
-    private Export export() {
-        if (junit || mermaid == json) {
-            throw new UsageException("choose one of --mermaid, --json and --junit");
-        }
-        return mermaid ? new Mermaid() : new JsonEvents();
-    }
-
-    private void exportTest() {
-        RegressionTest test = new RegressionTest(ScheduleFile.read(file), settings().get(Settings.CORPUS));
-        Path kept = test.keep();
-        Path written = sources == null ? null : test.write(Path.of(sources));
-        output().line("kept as " + kept);
-        if (written != null) {
-            output().line("replayed by " + written);
-        } else {
-            test.source().lines().forEach(output()::line);
-        }
-        output().result(JsonParts.result("exported", ExitCode.OK, null)
-                .put("schedule", kept)
-                .put("test", written)
-                .put("source", test.source()));
     }
 }

@@ -142,7 +142,7 @@ final class FuzzCommand extends Subcommand {
         if (distribution.isPart() && !report.interrupted()) {
             output().remark(distribution.savePart(result, classPath(), files));
         }
-        (output().quiet() ? report.essentials() : report.lines(output().verbose())).forEach(output()::line);
+        (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
         if (campaign != null && result.finds().isEmpty()) {
             output().detail(new CampaignFile(result).pointer(campaign));
         } else if (campaign != null && settings().get(Settings.KEEP_GOING)) {

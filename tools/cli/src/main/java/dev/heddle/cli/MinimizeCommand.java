@@ -79,7 +79,7 @@ final class MinimizeCommand extends Subcommand {
 
     private int report(MinimizedFind result, Path page) {
         int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
-        output().paragraph(new MinimizeReport(result).lines(output().verbose()));
+        output().paragraph(new MinimizeReport(result).lines());
         if (page != null) {
             output().detail("see it in " + page);
         }

@@ -35,7 +35,6 @@ final class Output {
         line.getCommandSpec()
                 .addOption(flag("--json", "Print one JSON object, and nothing else, to standard output."))
                 .addOption(flag("--quiet", "Print only the seed, the outcome and the command that replays it."))
-                .addOption(flag("--verbose", "Also print the passes of the minimizer."))
                 .addOption(flag("--debug", "Log everything, with stack traces of errors."));
         return line;
     }
@@ -147,9 +146,5 @@ final class Output {
     private synchronized Json ended(String outcome, int exit, String message) {
         Json object = JsonParts.result(outcome, exit, message);
         return seed == null ? object : object.put("seed", seed);
-    }
-
-    boolean verbose() {
-        return arguments.contains("--verbose");
     }
 }

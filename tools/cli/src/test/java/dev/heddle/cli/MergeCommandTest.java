@@ -85,7 +85,7 @@ class MergeCommandTest {
     @Test
     void sharesMayDifferInTheirOutput() {
         run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "1/2");
-        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "2/2", "--verbose");
+        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "2/2", "--quiet");
 
         assertEquals(10L, merge().json().get("executions"));
     }

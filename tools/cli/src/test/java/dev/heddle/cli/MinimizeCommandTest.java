@@ -63,7 +63,7 @@ class MinimizeCommandTest {
 
     @Test
     void removesUnnecessaryEvents() throws IOException {
-        CliRun run = minimize(saved(HEAD + "violation: fair-share\n" + TWO_GREETINGS), "--verbose");
+        CliRun run = minimize(saved(HEAD + "violation: fair-share\n" + TWO_GREETINGS));
 
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         String minimized = result("toy-greedy-45-7");
@@ -72,7 +72,6 @@ class MinimizeCommandTest {
         assertFalse(minimized.contains("n3"), minimized);
         assertTrue(run.out().contains("1-minimal, repeats in a fresh JVM"), run.out());
         assertTrue(run.out().contains("2 of 4 nodes"), run.out());
-        assertTrue(run.out().contains("fewer nodes"), run.out());
         assertTrue(run.out().endsWith("replay " + out.resolve("toy-greedy-45-7/minimized.schedule") + "\n"), run.out());
         String trace = Files.readString(out.resolve("toy-greedy-45-7/minimized.trace"));
         assertTrue(trace.contains("greeted: 1 -> 2"), trace);

@@ -103,8 +103,8 @@ class ReportCommandTest {
                 "n9.schedule:9: event 1: unknown node 'n9'",
                 List.of("report", schedule("bug.schedule", HEAD.replace("-45", "") + GREETINGS).toString()),
                 "bug.schedule: unknown bug 'greedy'",
-                List.of("export", file), "choose one of --mermaid, --json and --junit",
-                List.of("export", file, "--mermaid", "--json"), "choose one of --mermaid, --json and --junit")
+                List.of("export", file), "choose one of --mermaid and --json",
+                List.of("export", file, "--mermaid", "--json"), "choose one of --mermaid and --json")
                 .entrySet()) {
             CliRun run = CliRun.toy(bad.getKey().toArray(String[]::new));
             assertEquals(ExitCode.USAGE, run.exit(), run.toString());

@@ -41,7 +41,6 @@ class UsageTest {
         "audit toy --classpath target/classes | 'toy' is bundled, so --classpath has no effect",
         "fuzz toy --classpath pom.xml         | class path: 'pom.xml' is neither a folder of classes nor a jar",
         "list --classpath pom.xml             | class path: 'pom.xml' is neither a folder of classes nor a jar",
-        "export x --junit --classpath pom.xml | class path: 'pom.xml' is neither a folder of classes nor a jar",
         "fuzz toy --classpath=                | --classpath: there is no jar in ''; name the jars and folders",
         "fuzz toy --classpath src/*           | --classpath: there is no jar in 'src/*'",
         "fuzz toy --classpath no/such/*       | class path: cannot list the jars of 'no/such/*'; correct the folder",

@@ -30,7 +30,7 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CommandSettings {
     /** The options that may differ between processes. */
     private static final Set<String> OWN = options(setting -> setting.topic() == Setting.Topic.PROCESS,
-            "--join", "--bind", "--merged", "--out", "--json", "--quiet", "--debug", "--verbose", "--classpath",
+            "--join", "--bind", "--merged", "--out", "--json", "--quiet", "--debug", "--classpath",
             "--help", "--version");
 
     /**

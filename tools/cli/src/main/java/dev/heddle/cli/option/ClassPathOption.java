@@ -50,11 +50,6 @@ public final class ClassPathOption {
         return TargetClassPath.hasPekko(paths());
     }
 
-    /** Refuses invalid entries. */
-    public void check() {
-        paths();
-    }
-
     /** Like {@link #arguments}, but a long option is written to a file of arguments, which the result names. */
     public List<String> shortArguments(Path folder) {
         if (String.join(" ", given).length() <= SHORT_LENGTH) {

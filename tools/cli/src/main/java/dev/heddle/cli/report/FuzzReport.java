@@ -110,7 +110,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     /** Returns the summary that is printed after the finds. */
-    public List<String> lines(boolean verbose) {
+    public List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (interrupted) {
             lines.add("interrupted; what was found so far is saved");
@@ -130,7 +130,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.addAll(CoverageReport.of(result).lines());
         }
         result.finds().stream().filter(find -> find.minimized() != null)
-                .forEach(find -> lines.addAll(minimizedLines(find, verbose)));
+                .forEach(find -> lines.addAll(minimizedLines(find)));
         lines.addAll(causes());
         if (result.report() != null) {
             lines.add("see it in " + text(result.report()));
@@ -141,7 +141,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     /** Returns the lines that are printed with {@code --quiet}. */
     public List<String> essentials() {
         if (result.finds().isEmpty()) {
-            return lines(false);
+            return lines();
         }
         return result.finds().stream()
                 .filter(find -> find.error() == null)
@@ -211,8 +211,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     /** Describes a minimized find. Names its file unless it is the primary find. */
-    private List<String> minimizedLines(SavedFind find, boolean verbose) {
-        List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines(verbose));
+    private List<String> minimizedLines(SavedFind find) {
+        List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines());
         if (find != result.primary().orElse(null)) {
             lines.set(0, find.schedule().getFileName() + " " + lines.get(0));
         }

@@ -79,8 +79,7 @@ public record MinimizeReport(MinimizedFind result) {
         };
     }
 
-    /** @param verbose true to add the table of the passes */
-    public List<String> lines(boolean verbose) {
+    public List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (result.minimized() == null) {
             lines.add("not minimized: " + message()
@@ -91,7 +90,6 @@ public record MinimizeReport(MinimizedFind result) {
             return lines;
         }
         lines.add(headline());
-        lines.addAll(verbose ? table() : List.of());
         if (result.verification().failed()) {
             lines.add("  DOES NOT REPEAT: " + message() + ":");
             result.verification().output().lines().forEach(line -> lines.add("    " + line));
@@ -126,18 +124,7 @@ public record MinimizeReport(MinimizedFind result) {
                         : "");
     }
 
-    private List<String> table() {
-        List<String> rows = new ArrayList<>();
-        rows.add(String.format(Locale.ROOT, "  %-16s %13s %9s %8s", "pass", "steps", "replays", "seconds"));
-        for (Stage stage : stages()) {
-            rows.add(String.format(Locale.ROOT, "  %-16s %13s %,9d %8.2f", stage.pass(),
-                    stage.before().events().size() + " > " + stage.after().events().size(),
-                    stage.replays(), stage.nanos() / 1e9));
-        }
-        return rows;
-    }
-
-    /** Returns the table rows. Merges a stage into the previous row if it repeats that pass or gains nothing. */
+    /** Returns the passes. Merges a stage into the previous one if it repeats that pass or gains nothing. */
     private List<Stage> stages() {
         List<Stage> merged = new ArrayList<>();
         for (Stage stage : result.minimized().stages()) {
