@@ -52,7 +52,7 @@ public record SuiteOptions(
      *
      * @throws UsageException if the file is unreadable or belongs to a scenario
      */
-    private static Schedule read(String file) {
+    public static Schedule read(String file) {
         Schedule schedule = ScheduleFile.read(file).schedule();
         if (!TestSource.names(schedule.header().target())) {
             throw new UsageException(file + " is a schedule of the scenario " + schedule.header().target()
