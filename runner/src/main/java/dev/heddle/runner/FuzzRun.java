@@ -46,14 +46,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      * @param accepted the causes of the finds that are only counted
      */
     public record Plan(
-            CampaignOptions campaign, MinimizerOptions minimizing, Distribution distribution, Set<String> accepted) {
-        /** @param minimizeNanos the time limit for minimizing each find, or 0 to keep finds as they are */
-        public Plan(CampaignOptions campaign, long minimizeNanos, Distribution distribution) {
-            this(campaign, minimizeNanos == 0 ? null
-                    : new MinimizerOptions(campaign.jobs(), MinimizerOptions.QUICK_REPLAYS, minimizeNanos),
-                    distribution, Set.of());
-        }
-    }
+            CampaignOptions campaign, MinimizerOptions minimizing, Distribution distribution, Set<String> accepted) {}
 
     /** Runs the search to its end. */
     public FuzzResult run() {

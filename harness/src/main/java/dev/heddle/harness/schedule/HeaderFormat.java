@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 final class HeaderFormat {
     private static final List<String> REQUIRED = List.of("target", "nodes", "network", "seed");
     private static final List<String> OPTIONAL = List.of(
-            "bugs", "target-options", "timing", "begins-at", "invariants", "skip-invariants", "servers",
-            "violation", ScheduleOrigin.KEY);
+            "bugs", "target-options", "timing", "begins-at", "invariants", "skip-invariants",
+            "servers", "violation", ScheduleOrigin.KEY);
     private static final int MAX_NODES = 1000;
 
     private record Line(String raw, String value, int number) {}

@@ -1,6 +1,5 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.option.CheckOptions;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.ReplayVerdict;
 import dev.heddle.report.export.Export;
@@ -8,6 +7,8 @@ import dev.heddle.report.export.JsonEvents;
 import dev.heddle.report.export.Mermaid;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,20 +34,23 @@ final class ExportCommand extends Subcommand {
     @Mixin
     private ClassPathOption classPath;
 
-    @Mixin
-    private CheckOptions checks;
-
     @Option(names = "--debug", description = "Log everything, with stack traces of errors.")
     private boolean debug;
 
+    ExportCommand() {
+        super(Settings.about(Setting.Topic.CHECKS));
+    }
+
     @Override
     public Integer call() {
-        classPath.check();
-        Export export = export();
+        if (mermaid == json) {
+            throw new UsageException("choose one of --mermaid and --json");
+        }
+        Export export = mermaid ? new Mermaid() : new JsonEvents();
         if (out != null) {
             TextFile.check(OUT, out, file);
         }
-        RecordedSchedule recorded = RecordedSchedule.of(environment(), checks.read(file), classPath);
+        RecordedSchedule recorded = RecordedSchedule.of(environment(), readSchedule(file), classPath);
         ReplayVerdict verdict = recorded.verdict();
         if (!recorded.followed()) {
             verdict.lines().forEach(output()::note);
@@ -62,12 +66,5 @@ final class ExportCommand extends Subcommand {
             output().result(recorded.json().put("export", out));
         }
         return recorded.exit();
-    }
-
-    private Export export() {
-        if (mermaid == json) {
-            throw new UsageException("choose one of --mermaid and --json");
-        }
-        return mermaid ? new Mermaid() : new JsonEvents();
     }
 }

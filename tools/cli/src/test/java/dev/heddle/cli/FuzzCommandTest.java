@@ -232,6 +232,14 @@ class FuzzCommandTest {
     }
 
     @Test
+    void aFindIsKeptInTheCorpus() {
+        Path corpus = out.resolve("corpus");
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--keep", "--corpus", corpus.toString());
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(Files.exists(corpus.resolve("toy-fair-share-7.schedule")), run.toString());
+    }
+
+    @Test
     void findIsReportedBeforeItIsMinimized() {
         String said = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--minimize-time", "30s").out();
         int found = said.indexOf("  replay it with ");
