@@ -4,6 +4,7 @@ import dev.heddle.api.internal.Definition;
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.api.internal.reflection.Scala;
 import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.jvm.SimulatedThread;
@@ -80,9 +81,9 @@ public final class StandIn<T> implements Service<T> {
         if (result == null || !(result instanceof CompletionStage<?> || Scala.isFuture(result))) {
             return result;
         }
-        CompletionStage<Void> arrived = context.transmit("callback of " + this + "." + method.getName()
+        CompletionStage<Void> arrived = context.transmit(TaskKind.CALLBACK.label(this + "." + method.getName()
                 + Stream.ofNullable(arguments).flatMap(Stream::of).map(ObjectText::of)
-                        .collect(Collectors.joining(", ", "(", ")")));
+                        .collect(Collectors.joining(", ", "(", ")"))));
         return result instanceof CompletionStage<?> stage ? after(arrived, stage) : Scala.after(arrived, result);
     }
 

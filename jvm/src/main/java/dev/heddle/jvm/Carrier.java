@@ -186,8 +186,8 @@ public final class Carrier {
         Carrier carrier = current();
         carrier.dependsOnProcess();
         Endpoint owner = SimulatedThread.currentOwner();
-        String line = (owner == null ? "setup" : owner.name()) + " " + what + Frames.caller();
-        carrier.process().denied(new UncontrolledBehavior(line, remedy, new IllegalStateException(line)));
+        carrier.process().denied(
+                UncontrolledBehavior.by(owner == null ? "setup" : owner.name(), what + Frames.caller(), remedy, false));
         return "Operation not permitted " + UncontrolledBehavior.REFUSED;
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.jvm;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.invariant.Deadlock;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The detector of threads that wait for each other, and of pools whose threads all wait for work that needs one of
@@ -42,21 +42,25 @@ final class DeadlockDetector {
             next = awaitedBy(next);
         }
         if (next == thread) {
-            report(cycle, "cycle", cycle.stream().map(this::describeWait).collect(Collectors.joining(", and ")));
+            report(cycle, "cycle", Clause.join(", and ", cycle.stream().map(this::describeWait).toList()));
         } else if (thread.pool != null) {
             suspect(thread.pool);
         } else if (thread.executor != null) {
             ThreadPoolExecutor executor = thread.executor;
-            watch(thread.process, "the pool of " + thread.owner(), () -> stuck(executor));
+            watch(thread.process, Clause.of("the pool of %s", name(thread)), () -> stuck(executor));
         }
     }
 
-    private String describeWait(SimulatedThread thread) {
+    private Clause describeWait(SimulatedThread thread) {
         SimulatedThread awaited = awaitedBy(thread);
-        String wait = thread != awaited && thread.owner() == awaited.owner()
-                ? "one thread of " + thread.owner() + " waits for another"
-                : thread.owner() + " waits for " + awaited.owner();
-        return wait + place(thread);
+        Clause wait = thread != awaited && thread.owner() == awaited.owner()
+                ? Clause.of("one thread of %s waits for another", name(thread))
+                : Clause.of("%s waits for %s", name(thread), name(awaited));
+        return Clause.of("%s%s", wait, place(thread));
+    }
+
+    private static Clause name(SimulatedThread thread) {
+        return Clause.subject(thread.owner());
     }
 
     /** Returns true if a thread is in a cycle of threads that wait for each other's locks, even with a timeout. */
@@ -95,7 +99,7 @@ final class DeadlockDetector {
     /** Called when a pool may have become stuck. */
     void suspect(Pool pool) {
         if (!jvm.suspended.isEmpty() && !pool.waiting().isEmpty()) {
-            watch(pool.process(), pool.kind().name(), () -> stuck(pool));
+            watch(pool.process(), Clause.value(pool.kind().name()), () -> stuck(pool));
         }
     }
 
@@ -124,16 +128,17 @@ final class DeadlockDetector {
     }
 
     /** Reports a pool if it is stuck now, and none of its threads has run {@link #STUCK_NANOS} later. */
-    private void watch(SimulatedProcess process, String name, Supplier<List<SimulatedThread>> stuck) {
+    private void watch(SimulatedProcess process, Clause pool, Supplier<List<SimulatedThread>> stuck) {
         List<SimulatedThread> threads = stuck.get();
         if (!threads.isEmpty() && threads.stream().anyMatch(thread -> thread.watchedAt != thread.suspensions)) {
             threads.forEach(thread -> thread.watchedAt = thread.suspensions);
             int before = suspensions(threads);
             Runnable reportIfStuck = () -> {
                 if (threads.equals(stuck.get()) && suspensions(threads) == before) {
-                    report(threads, "pool", "all threads of " + name + " wait for work that needs one of them: "
-                            + threads.stream().map(thread -> thread.owner() + place(thread)).distinct()
-                                    .collect(Collectors.joining(", ")));
+                    report(threads, "pool", Clause.of("all threads of %s wait for work that needs one of them: %s",
+                            pool, Clause.join(", ", threads.stream()
+                                    .map(thread -> Clause.of("%s%s", name(thread), place(thread))).distinct()
+                                    .toList())));
                 }
             };
             jvm.port.arm(new StuckTimer(process.node().endpoint(), reportIfStuck));
@@ -148,7 +153,7 @@ final class DeadlockDetector {
         return Frames.ofApplication(thread.carrier.thread).stream().findFirst().map(at -> " at " + at).orElse("");
     }
 
-    private void report(List<SimulatedThread> threads, String kind, String description) {
+    private void report(List<SimulatedThread> threads, String kind, Clause description) {
         for (SimulatedThread thread : threads) {
             List<String> frames = Frames.ofApplication(thread.carrier.thread);
             jvm.port.log().addFrom(thread.owner(), LogLine.STACK, String.join(LogLine.CALLED_BY, frames));

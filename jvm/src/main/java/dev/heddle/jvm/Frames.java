@@ -1,6 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.invariant.DataRace.Side.Context;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.ApplicationCode;
@@ -63,8 +64,8 @@ final class Frames {
         Thread real = thread.carrier.thread;
         boolean inActor = Stream.of(real.getStackTrace()).anyMatch(frame -> SpecialCase.ACTOR_CELL
                 .appliesTo(frame.getClassName()) && frame.getMethodName().matches("invoke|systemInvoke"));
-        String name = (inActor || thread.pool == null ? "" : "a task of ") + thread.owner().name();
-        return new DataRace.Side(name, action, inActor, elementsOfApplication(real).toList());
+        Context context = inActor ? Context.HANDLER : thread.pool == null ? Context.OTHER : Context.TASK;
+        return new DataRace.Side(thread.owner().name(), action, context, elementsOfApplication(real).toList());
     }
 
     /** Returns the innermost place of the application in a stack, or else that of a library, or an empty text. */

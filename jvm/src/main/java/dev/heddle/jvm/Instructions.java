@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.StableText;
@@ -150,8 +151,8 @@ public final class Instructions {
         }
         if (thread != null && StepNotes.current() != null
                 && Frames.site(thread.process::isApplication).callee().equals("caught")) {
-            StepNotes.note(Note.Kind.ACTION, () -> "runs into " + SimulatedJvm.withoutEffect(
-                    () -> StableText.of(thrown) + CauseChain.causes(thrown, StableText::of)));
+            StepNotes.note(Note.Kind.ACTION, () -> Clause.of("runs into %s", SimulatedJvm.withoutEffect(
+                    () -> StableText.of(thrown) + CauseChain.causes(thrown, StableText::of))));
         }
     }
 

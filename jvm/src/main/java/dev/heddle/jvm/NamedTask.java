@@ -3,6 +3,7 @@ package dev.heddle.jvm;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.world.Port;
 
 /** A task that only names a step. The code of the step is passed to {@link Port#ready}. */
@@ -50,7 +51,7 @@ public class NamedTask extends Task {
      */
     public static final class ThreadStart extends NamedTask {
         ThreadStart(Endpoint thread) {
-            super(thread, "start", false);
+            super(thread, TaskKind.START.label(), false);
         }
     }
 }

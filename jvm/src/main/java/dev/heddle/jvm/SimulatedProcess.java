@@ -300,8 +300,8 @@ public final class SimulatedProcess {
             Carrier.deny(action, "put the connection behind an interface, and give the application an"
                     + " implementation that answers from memory");
         } else if (!peerChecks.containsKey(action)) {
-            String line = node.name() + " " + action + Frames.caller();
-            UncontrolledBehavior behavior = new UncontrolledBehavior(line, remedy, new IllegalStateException(line));
+            UncontrolledBehavior behavior =
+                    UncontrolledBehavior.by(node.name(), action + Frames.caller(), remedy, false);
             Runnable check = () -> {
                 if (jvm.port.faultFree() && !appeared.getAsBoolean()) {
                     denied(behavior);

@@ -10,6 +10,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.race.Access;
@@ -160,10 +161,11 @@ public final class SimulatedThread {
             throw error;
         } else if (thrown instanceof OutOfMemoryError) {
             // The available memory differs between runs, so this cannot be replayed.
-            port.uncontrolled(UncontrolledBehavior.overLimit(
-                    (culprit == null ? name : culprit.name()) + " ran out of memory (" + thrown.getMessage() + ")",
+            port.uncontrolled(new UncontrolledBehavior(
+                    Clause.of("%s ran out of memory (%s)", Clause.subject(culprit == null ? name : culprit.name()),
+                            thrown.getMessage()),
                     "use less memory in the handler, or give the JVM more, as with HEDDLE_JAVA_OPTIONS=-Xmx4g",
-                    thrown));
+                    thrown, true));
         } else if (!(thrown instanceof ProcessEnded) && culprit != null && process.isAlive()) {
             port.failed(new Failure(culprit.node().index(), culprit.name(), thrown));
         }
@@ -187,12 +189,12 @@ public final class SimulatedThread {
     Error refuse(String what, String remedy, boolean exceedsLimit) {
         Endpoint culprit = owner != null ? owner : process.jvm.port.running();
         if (process.isAlive() && (culprit == null || culprit.node().up())) {
-            String line = (culprit == null ? "the actor system" : culprit.name()) + " " + what + Frames.caller();
-            UncontrolledBehavior behavior =
-                    new UncontrolledBehavior(line, remedy, new IllegalStateException(line), exceedsLimit);
+            UncontrolledBehavior behavior = UncontrolledBehavior.by(
+                    culprit == null ? "the actor system" : culprit.name(), what + Frames.caller(), remedy,
+                    exceedsLimit);
             if (process.onRefusal != null) {
                 process.onRefusal.accept(behavior);
-                return new Error(line);
+                return new Error(behavior.what());
             }
             process.jvm.port.uncontrolled(behavior);
         }
@@ -246,7 +248,8 @@ public final class SimulatedThread {
             timeout = new WakeUp(this, jvm.port.nowNanos() + waitNanos);
             jvm.port.arm(timeout);
         }
-        process.jvm.port.log().notes().add(Note.Kind.WAIT, why == State.BLOCKED ? "waits for a lock" : "", "");
+        process.jvm.port.log().notes().add(Note.Kind.WAIT,
+                why == State.BLOCKED ? Clause.of("waits for a lock") : Clause.NONE, "");
         suspend();
     }
 

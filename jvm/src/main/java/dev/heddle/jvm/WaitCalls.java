@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.race.LockedStateException;
@@ -185,7 +186,8 @@ public final class WaitCalls {
         if (thread != null) {
             if (StepNotes.current() != null
                     && Frames.site(thread.process::isApplication).callee().startsWith("Object.")) {
-                StepNotes.current().add(Note.Kind.ACTION, all ? "calls notifyAll" : "calls notify", "");
+                StepNotes.current().add(Note.Kind.ACTION,
+                        Clause.of(Clause.Type.CALL, "calls %s", all ? "notifyAll" : "notify"), "");
             }
             thread.process.jvm.locks.notifyWaiters(thread.process.jvm, lock, all);
         }

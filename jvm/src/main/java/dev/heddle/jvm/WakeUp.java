@@ -1,6 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.TimerKind;
 
 /** The timer that ends a wait. */
 final class WakeUp extends Timer {
@@ -25,6 +26,6 @@ final class WakeUp extends Timer {
 
     @Override
     protected String describe() {
-        return "wake-up";
+        return TimerKind.WAKE_UP.label();
     }
 }

@@ -34,7 +34,7 @@ final class ClassPath implements AutoCloseable {
         Deque<Path> todo = new ArrayDeque<>();
         try {
             for (Path path : paths) {
-                requireUsable(path);
+                requireUsable(path, "class path");
                 todo.add(path);
                 while (!todo.isEmpty()) {
                     Path next = todo.poll().toAbsolutePath().normalize();
@@ -65,13 +65,13 @@ final class ClassPath implements AutoCloseable {
         return entry.has(Library.AKKA.mainClass()) && entry.has("dev/heddle/loading/TargetClassPath.class");
     }
 
-    static void requireUsable(Path path) {
+    static void requireUsable(Path path, String source) {
         if (!Files.exists(path)) {
-            throw new LoadingException("class path: there is no '" + path + "' (in " + Path.of("").toAbsolutePath()
+            throw new LoadingException(source + ": there is no '" + path + "' (in " + Path.of("").toAbsolutePath()
                     + "); correct the path, or build the project first");
         }
         if (!Files.isDirectory(path) && !ClassPathEntry.looksLikeZip(path)) {
-            throw new LoadingException("class path: '" + path + "' is neither a folder of classes nor a jar; "
+            throw new LoadingException(source + ": '" + path + "' is neither a folder of classes nor a jar; "
                     + "separate entries with '" + File.pathSeparator + "'");
         }
     }

@@ -121,10 +121,11 @@ public final class TargetClassPath implements AutoCloseable {
     /**
      * Checks that each entry is a folder or a jar.
      *
+     * @param source the origin of the entries, such as an option, with which an error message begins
      * @throws LoadingException if an entry is missing, or neither a folder nor a jar
      */
-    public static void requireUsable(List<Path> entries) {
-        entries.forEach(ClassPath::requireUsable);
+    public static void requireUsable(List<Path> entries, String source) {
+        entries.forEach(entry -> ClassPath.requireUsable(entry, source));
     }
 
     /** Returns true if Pekko is under test on a class path. */

@@ -1,6 +1,7 @@
 package dev.heddle.kafka;
 
 import dev.heddle.api.kafka.KafkaRecord;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.SimulatedJvm;
@@ -99,8 +100,7 @@ final class Conversation implements Wiretap {
         } else if (open.request instanceof EndTxnRequestData end
                 && ((EndTxnResponseData) response.data()).errorCode() == 0) {
             List<KafkaRecord> records = acknowledged.ended(end);
-            note(() -> ProtocolWords.clause(
-                    (end.committed() ? "has committed" : "has aborted") + " a transaction with ", records));
+            note(() -> ProtocolWords.transaction(end.committed(), records));
         }
     }
 
@@ -116,14 +116,14 @@ final class Conversation implements Wiretap {
                 }));
     }
 
-    private void note(Supplier<String> clause) {
+    private void note(Supplier<Clause> clause) {
         note(Note.Kind.EVENT, "", clause);
     }
 
-    private void note(Note.Kind kind, String about, Supplier<String> clause) {
-        String text = notes.areWanted() ? clause.get() : "";
-        if (!text.isEmpty()) {
-            notes.add(kind, text, about);
+    private void note(Note.Kind kind, String about, Supplier<Clause> clause) {
+        Clause noted = notes.areWanted() ? clause.get() : Clause.NONE;
+        if (!noted.isEmpty()) {
+            notes.add(kind, noted, about);
         }
     }
 }

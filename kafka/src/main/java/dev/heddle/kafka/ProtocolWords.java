@@ -1,6 +1,7 @@
 package dev.heddle.kafka;
 
 import dev.heddle.api.kafka.KafkaRecord;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Excerpt;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.TopicPartition;
@@ -43,7 +43,7 @@ final class ProtocolWords {
     private final Function<String, List<KafkaRecord>> acknowledged;
     private final String broker;
     /** The last commit of each member of a group. Automatic commits repeat it. */
-    private final Map<String, List<String>> lastCommits = new HashMap<>();
+    private final Map<String, List<Clause>> lastCommits = new HashMap<>();
 
     ProtocolWords(Function<Uuid, String> topicNames,
             Function<String, List<KafkaRecord>> acknowledged, String broker) {
@@ -66,71 +66,77 @@ final class ProtocolWords {
         return batches;
     }
 
-    String request(ApiMessage request) {
+    Clause request(ApiMessage request) {
         if (request instanceof ProduceRequestData produce) {
-            List<String> records = new ArrayList<>();
+            List<Clause> records = new ArrayList<>();
             batches(produce).forEach((place, batch) -> PartitionLog.recordsOf(batch, place, 0)
-                    .forEach(record -> records.add(quoted(record) + " to " + place)));
-            return clause("produces ", records) + (produce.acks() < 0 ? "" : " with acks=" + produce.acks());
+                    .forEach(record -> records.add(Clause.of("%s to %s", quoted(record), place))));
+            return records.isEmpty() ? Clause.NONE : Clause.of("produces %s%s", list(records),
+                    produce.acks() < 0 ? "" : Clause.of(" with acks=%s", produce.acks()));
         } else if (request instanceof OffsetCommitRequestData commit) {
-            return commit("asks to commit ", commit);
+            return commit("asks to commit %s", commit);
         } else if (request instanceof TxnOffsetCommitRequestData commit) {
-            return clause("adds to its transaction ", commit
+            return clause("adds to its transaction %s", commit
                     .topics().stream().flatMap(topic -> topic.partitions().stream()
                             .flatMap(one -> offset(new TopicPartition(topic.name(), one.partitionIndex()),
                                     one.committedOffset())))
                     .toList());
         }
-        return request instanceof LeaveGroupRequestData leave ? "leaves the group " + leave.groupId() : "";
+        return request instanceof LeaveGroupRequestData leave
+                ? Clause.of("leaves the group %s", leave.groupId())
+                : Clause.NONE;
     }
 
-    private String commit(String verb, OffsetCommitRequestData commit) {
-        List<String> offsets = new ArrayList<>();
+    private Clause commit(String template, OffsetCommitRequestData commit) {
+        List<Clause> offsets = new ArrayList<>();
         commit.topics().forEach(topic -> topic.partitions().forEach(one -> {
             TopicPartition place = partition(topic.name(), topic.topicId(), one.partitionIndex());
             offset(place, one.committedOffset()).forEach(offsets::add);
         }));
-        return offsets.equals(lastCommits.put(verb + commit.memberId(), offsets)) ? "" : clause(verb, offsets);
+        return offsets.equals(lastCommits.put(template + commit.memberId(), offsets))
+                ? Clause.NONE
+                : clause(template, offsets);
     }
 
     /** Returns the words for an offset, with the record before it. Returns nothing for offset 0. */
-    private Stream<String> offset(TopicPartition place, long offset) {
-        String after = acknowledged.apply(place.topic()).stream()
+    private Stream<Clause> offset(TopicPartition place, long offset) {
+        Clause after = acknowledged.apply(place.topic()).stream()
                 .filter(record -> record.partition() == place.partition() && record.offset() < offset)
-                .max(Comparator.comparingLong(KafkaRecord::offset)).map(last -> " (after " + quoted(last) + ")")
-                .orElse("");
-        return offset == 0 ? Stream.empty() : Stream.of("offset " + offset + " of " + place + after);
+                .max(Comparator.comparingLong(KafkaRecord::offset))
+                .map(last -> Clause.of(" (after %s)", quoted(last))).orElse(Clause.NONE);
+        return offset == 0 ? Stream.empty() : Stream.of(Clause.of("offset %s of %s%s", offset, place, after));
     }
 
-    String acknowledgement(List<KafkaRecord> records) {
-        return clause("gets the acknowledgement of " + broker + " for ", records);
+    Clause acknowledgement(List<KafkaRecord> records) {
+        return records.isEmpty() ? Clause.NONE
+                : Clause.of("gets the acknowledgement of %s for %s", broker, list(records));
     }
 
-    String response(ApiMessage request, AbstractResponse response) {
+    Clause response(ApiMessage request, AbstractResponse response) {
         List<Errors> errors =
                 response.errorCounts().keySet().stream().filter(error -> error.code() != 0).sorted().toList();
         if (response.data() instanceof FetchResponseData fetch) {
-            return clause("fetches ", fetched(fetch));
+            return clause("fetches %s", fetched(fetch));
         } else if (errors.isEmpty() && request instanceof OffsetCommitRequestData commit) {
-            return commit("has committed ", commit);
+            return commit("has committed %s", commit);
         }
-        return errors.isEmpty() ? "" : refusal(response.apiKey(), errors.get(0));
+        return errors.isEmpty() ? Clause.NONE : refusal(response.apiKey(), errors.get(0));
     }
 
     /** Returns the words for the end of a rebalance, in either protocol of consumer groups. */
-    String assignment(ApiMessage request, ApiMessage response) {
+    Clause assignment(ApiMessage request, ApiMessage response) {
         if (request instanceof SyncGroupRequestData sync) {
             byte[] assignment = ((SyncGroupResponseData) response).assignment();
             boolean ofConsumer =
                     sync.protocolType() == null || sync.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE);
-            return !ofConsumer || assignment.length == 0 ? "" : assigned(sync.groupId(),
+            return !ofConsumer || assignment.length == 0 ? Clause.NONE : assigned(sync.groupId(),
                     ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(assignment)).partitions().stream());
         } else if (response instanceof ConsumerGroupHeartbeatResponseData beat && beat.assignment() != null) {
             return assigned(((ConsumerGroupHeartbeatRequestData) request).groupId(),
                     beat.assignment().topicPartitions().stream().flatMap(
                             topic -> topic.partitions().stream().map(index -> partition("", topic.topicId(), index))));
         }
-        return "";
+        return Clause.NONE;
     }
 
     private List<KafkaRecord> fetched(FetchResponseData fetch) {
@@ -146,31 +152,40 @@ final class ProtocolWords {
         return records;
     }
 
-    private String refusal(ApiKeys request, Errors error) {
+    private Clause refusal(ApiKeys request, Errors error) {
         return switch (request) {
-            case PRODUCE -> "learns that " + broker + " refuses its records: " + error;
-            case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> "learns that its commit has failed: " + error;
-            case END_TXN -> "learns that its transaction cannot end: " + error;
+            case PRODUCE -> Clause.of("learns that %s refuses its records: %s", broker, error);
+            case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> Clause.of("learns that its commit has failed: %s", error);
+            case END_TXN -> Clause.of("learns that its transaction cannot end: %s", error);
             case HEARTBEAT, CONSUMER_GROUP_HEARTBEAT -> error == Errors.REBALANCE_IN_PROGRESS
-                    ? "learns that its group rebalances"
-                    : error == Errors.UNKNOWN_MEMBER_ID ? "learns that its group has removed it" : "";
-            default -> "";
+                    ? Clause.of("learns that its group rebalances")
+                    : error == Errors.UNKNOWN_MEMBER_ID ? Clause.of("learns that its group has removed it")
+                            : Clause.NONE;
+            default -> Clause.NONE;
         };
     }
 
-    private static String assigned(String group, Stream<TopicPartition> partitions) {
+    private static Clause assigned(String group, Stream<TopicPartition> partitions) {
         List<String> names = partitions.map(TopicPartition::toString).sorted().toList();
-        return clause("is assigned ", names.isEmpty() ? List.of("no partition") : names)
-                + " in a rebalance of the group " + group;
+        return Clause.of("is assigned %s in a rebalance of the group %s",
+                names.isEmpty() ? Clause.of("no partition") : list(names), group);
     }
 
     private static String quoted(KafkaRecord record) {
         return record.value() == null ? "null" : '"' + Excerpt.ofValue(record.value()) + '"';
     }
 
-    /** Returns a verb with its first objects, or an empty text if there are none. */
-    static String clause(String verb, List<?> items) {
-        return items.isEmpty() ? "" : items.stream().limit(MAX_ITEMS).map(Object::toString).collect(Collectors.joining(
-                ", ", verb, items.size() > MAX_ITEMS ? " and " + (items.size() - MAX_ITEMS) + " more" : ""));
+    static Clause transaction(boolean committed, List<KafkaRecord> records) {
+        return clause(committed ? "has committed a transaction with %s" : "has aborted a transaction with %s", records);
+    }
+
+    /** Returns a clause about some items, or an empty clause if there are none. */
+    private static Clause clause(String template, List<?> items) {
+        return items.isEmpty() ? Clause.NONE : Clause.of(template, list(items));
+    }
+
+    private static Clause list(List<?> items) {
+        Clause first = Clause.join(", ", items.stream().limit(MAX_ITEMS).toList());
+        return items.size() > MAX_ITEMS ? Clause.of("%s and %s more", first, items.size() - MAX_ITEMS) : first;
     }
 }

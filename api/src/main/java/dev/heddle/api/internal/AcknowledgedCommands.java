@@ -9,6 +9,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.strategy.Workload;
 import dev.heddle.invariants.FairEndMonitor;
 import java.util.ArrayList;
@@ -102,9 +103,9 @@ public record AcknowledgedCommands(Definition scenario,
         }
 
         private Violation violation(Unconfirmed lost) {
-            return Violation.of(id(), List.of(), lost.command.client() + " sent " + lost.command.text() + " and got "
-                    + lost.acknowledgement + ", but in the end " + lost.query.text() + " got "
-                    + (lost.lastAnswer == null ? "no answer" : lost.lastAnswer));
+            return Violation.of(id(), List.of(), Clause.of("%s sent %s and got %s, but in the end %s got %s",
+                    lost.command.client(), lost.command.text(), lost.acknowledgement, lost.query.text(),
+                    lost.lastAnswer == null ? Clause.of("no answer") : lost.lastAnswer));
         }
 
         private List<Unconfirmed> unconfirmed(Cluster cluster) {

@@ -3,6 +3,7 @@ package dev.heddle.api.internal;
 import dev.heddle.api.internal.reflection.Scala;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.secret.Secrets;
@@ -74,12 +75,12 @@ public record ActorView(Object actor, Object state, int starts) implements NodeV
     }
 
     /** Returns a node's state as the end of a sentence about the node. */
-    static String describe(NodeView view, Function<Object, String> text) {
+    static Clause describe(NodeView view, Function<Object, String> text) {
         if (view instanceof ActorView actor && !actor.hasFields()) {
-            return "is " + text.apply(actor.state);
+            return Clause.of("is %s", text.apply(actor.state));
         }
-        StringJoiner fields = new StringJoiner(", ", "has ", "").setEmptyValue("is running");
+        StringJoiner fields = new StringJoiner(", ");
         view.fields((name, value) -> fields.add(name + "=" + Excerpt.ofValue(Secrets.mask(name, text.apply(value)))));
-        return fields.toString();
+        return fields.length() == 0 ? Clause.of("is running") : Clause.of("has %s", fields);
     }
 }

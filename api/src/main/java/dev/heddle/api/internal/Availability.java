@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.strategy.Workload;
 import dev.heddle.invariants.FairEndMonitor;
@@ -80,8 +81,9 @@ public record Availability(Definition scenario, Duration limit,
                     hasHealthyMajority(cluster, views) ? Math.max(calmSinceNanos, cluster.lastFaultNanos()) : now;
             return singletons.keySet().stream()
                     .filter(name -> now - Math.max(calmSinceNanos, singletons.get(name)) > limit.toNanos()).findFirst()
-                    .map(name -> new Violation(id(), List.of(), "singleton", "the " + name + " has not run for "
-                            + Form.seconds(limit.toNanos()) + ", although a majority of the nodes was healthy"))
+                    .map(name -> new Violation(id(), List.of(), "singleton", "the singleton " + name
+                            + " has not run for " + Form.seconds(limit.toNanos())
+                            + ", although a majority of the nodes was healthy"))
                     .orElse(null);
         }
 
@@ -171,14 +173,14 @@ public record Availability(Definition scenario, Duration limit,
                     .map(command -> Violation.of(id(), List.of(), describe(command, cluster))).orElse(null);
         }
 
-        private String describe(ClientEvent command, Cluster cluster) {
+        private Clause describe(ClientEvent command, Cluster cluster) {
             String error = errors.get(command.text());
             if (command.begins(ClientEvent.Role.SESSION)) {
-                return "a session of " + cluster.name(command.node()) + " does not succeed in the end; "
-                        + (error == null ? "it still waits" : "its result is " + error);
+                return Clause.of("a session of %s does not succeed in the end; %s", cluster.name(command.node()),
+                        error == null ? Clause.of("it still waits") : Clause.of("its result is %s", error));
             }
-            return error == null ? "no node answers " + command.text() + " in the end"
-                    : "no node serves " + command.text() + " in the end; the last answer is " + error;
+            return error == null ? Clause.of("no node answers %s in the end", command.text())
+                    : Clause.of("no node serves %s in the end; the last answer is %s", command.text(), error);
         }
     }
 }

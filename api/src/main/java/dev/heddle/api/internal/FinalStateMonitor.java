@@ -3,6 +3,7 @@ package dev.heddle.api.internal;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.States;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.ReadValue;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.jvm.race.LockedStateException;
@@ -70,7 +71,7 @@ public final class FinalStateMonitor implements FairEndMonitor {
     }
 
     @Override
-    public Map<String, String> readings(Cluster cluster) {
+    public Map<ReadValue, String> readings(Cluster cluster) {
         ReadStates states = states(cluster);
         states.violates(property);
         return states.readings(false);

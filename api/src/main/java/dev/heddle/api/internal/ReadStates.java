@@ -10,25 +10,30 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.ReadValue;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.secret.Secrets;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The states of all nodes after a step, as a property reads them. */
 public final class ReadStates implements States {
-    private static final String CLIENTS = "clients";
+    private static final ReadValue CLIENTS = ReadValue.of(Clause.of("clients"), "");
+    private static final Pattern LABEL_END = Pattern.compile("[ .]");
     /** The number of most recent answers that a violation shows. */
     private static final int MAX_SHOWN = 3;
     /** The number of starts in the view of a service, which runs on no node. */
@@ -39,13 +44,15 @@ public final class ReadStates implements States {
     private final Cluster cluster;
     private final List<String> nodes;
     private final Definition scenario;
-    private final Map<String, Object> read = new LinkedHashMap<>();
+    private final Map<ReadValue, Object> read = new LinkedHashMap<>();
+    /** The nodes and servers that the property has asked for by name. A violation blames them. */
+    private final Set<String> named = new LinkedHashSet<>();
     /** The memory of a property that has one, or null. */
     private Object memory;
     private boolean betweenHandlers;
     private Subjects subjects;
     /** The property's own text for its violation, or null. */
-    private String detail;
+    private Clause detail;
     /** True if the evaluation has stopped at an actor that waits in a handler. */
     boolean metHandler;
 
@@ -109,7 +116,7 @@ public final class ReadStates implements States {
     @SuppressWarnings("unchecked")
     public <S> S of(NodeSpec<S> node) {
         NodeView view = view(node);
-        read.put(node.name(), view);
+        readNamed(stateOf(node), view);
         return (S) (view instanceof ActorView actor ? actor.state() : view);
     }
 
@@ -117,7 +124,7 @@ public final class ReadStates implements States {
     @SuppressWarnings("unchecked")
     public <T> T field(NodeSpec<?> node, String name) {
         Object value = actorView(node).field(name);
-        read.put(node.name() + "." + name, value);
+        readNamed(fieldOf(node, name), value);
         return (T) value;
     }
 
@@ -129,14 +136,16 @@ public final class ReadStates implements States {
         }
         // The queries that make up the state would only repeat it.
         S state = recordingIn(null, service::state);
-        read.put(service.toString(), new ActorView(state, state, SERVICE));
+        // A server's node has the first label of its host name.
+        String node = LABEL_END.split(service.toString(), 2)[0];
+        readNamed(ReadValue.of(Clause.value(service), node), new ActorView(state, state, SERVICE));
         return state;
     }
 
     @Override
     public boolean isUp(NodeSpec<?> node) {
         boolean up = cluster.view(index(node)) != null;
-        read.put(node.name(), up ? "up" : "down");
+        readNamed(stateOf(node), up ? "up" : "down");
         return up;
     }
 
@@ -144,7 +153,7 @@ public final class ReadStates implements States {
     public int crashes(NodeSpec<?> node) {
         int crashes = actorView(node).starts() - 1;
         if (crashes > 0) {
-            read.put(node.name() + ".crashes", crashes);
+            readNamed(fieldOf(node, "crashes"), crashes);
         }
         return crashes;
     }
@@ -165,12 +174,26 @@ public final class ReadStates implements States {
                     String name = nodes.get(node);
                     found.add(() -> own ? actor : copy(actor, name));
                     copies |= !own;
-                    read.put(type.getSimpleName() + " on " + nodes.get(node), new ActorView(actor, actor, 1));
+                    read.put(new ReadValue(Clause.of("%s on %s", type.getSimpleName(), name), Clause.NONE, name),
+                            new ActorView(actor, actor, 1));
                 }
             }
         }
         List<T> lazy = lazily(type, found);
         return noted(new Subjects.Subject("actor", type), copies ? lazy : new ArrayList<>(lazy), true);
+    }
+
+    private void readNamed(ReadValue identity, Object value) {
+        named.add(identity.node());
+        read.put(identity, value);
+    }
+
+    private static ReadValue stateOf(NodeSpec<?> node) {
+        return ReadValue.of(Clause.value(node.name()), node.name());
+    }
+
+    private static ReadValue fieldOf(NodeSpec<?> node, String field) {
+        return ReadValue.of(Clause.of("%s.%s", node.name(), field), node.name());
     }
 
     /** See {@link Subjects#found}. */
@@ -205,7 +228,7 @@ public final class ReadStates implements States {
             });
         } catch (IllegalArgumentException e) {
             throw HookError.wrong("a property", "reads the " + state.getClass().getSimpleName() + " on " + node
-                    + ", which has another class path and cannot be copied (" + e.getMessage().split(";")[0]
+                    + ", which has another class path and cannot be copied (" + e.getMessage()
                     + "); only count such actors, or check the answers to clients");
         }
     }
@@ -227,8 +250,12 @@ public final class ReadStates implements States {
     }
 
     /** Records a value for the text of a violation, and returns it. */
-    public <T> T read(String name, T value) {
-        read.put(name, value);
+    public <T> T read(Clause name, T value) {
+        return read(ReadValue.of(name, ""), value);
+    }
+
+    public <T> T read(ReadValue identity, T value) {
+        read.put(identity, value);
         return value;
     }
 
@@ -236,12 +263,12 @@ public final class ReadStates implements States {
      * Returns a value, and records it only if the property has read nothing before. Earlier readings may imply the
      * value.
      */
-    public <T> T readIfFirst(String name, T value) {
+    public <T> T readIfFirst(Clause name, T value) {
         return read.isEmpty() ? read(name, value) : value;
     }
 
     /** Records the result of a query that a property has sent directly to a service, and returns it. */
-    public static <T> T queried(String name, T result) {
+    public static <T> T queried(Clause name, T result) {
         ReadStates states = JUDGED.get();
         return states == null ? result : states.read(name, result);
     }
@@ -267,7 +294,7 @@ public final class ReadStates implements States {
      * @param hasSubject false if there was nothing to check
      * @param wrong the text of a violation, which replaces the values that were read
      */
-    public boolean verdict(boolean hasSubject, Optional<String> wrong) {
+    public boolean verdict(boolean hasSubject, Optional<Clause> wrong) {
         tested = hasSubject;
         detail = wrong.orElse(null);
         return wrong.isEmpty();
@@ -317,14 +344,14 @@ public final class ReadStates implements States {
 
     /** Returns the violation of a property, with the values that were read. */
     Violation violation(String id) {
-        List<String> names = read.keySet().stream().map(name -> name.split("\\.")[0]).filter(nodes::contains).toList();
+        List<String> names = named.stream().filter(nodes::contains).toList();
         if (detail != null) {
             return Violation.of(id, names, detail);
         } else if (memory != null) {
-            read.put("memory", memory);
+            read(Clause.of("memory"), memory);
         }
-        String values = read.entrySet().stream().map(this::describe).collect(Collectors.joining("; "));
-        return Violation.of(id, names, values.isEmpty() ? "the property does not hold" : values);
+        Clause values = Clause.join("; ", read.entrySet().stream().map(this::describe).toList());
+        return Violation.of(id, names, values.isEmpty() ? Clause.of("the property does not hold") : values);
     }
 
     /** Evaluates a property for its {@link #readings}. Returns true if it was evaluated and does not hold. */
@@ -341,34 +368,35 @@ public final class ReadStates implements States {
      * Returns the values that have been read, with each field of an actor on its own. Rendering an actor is slow, and
      * most steps of a cluster are Akka's own. So actors are left out after such a step, unless it is the last.
      */
-    Map<String, String> readings(boolean lastStep) {
+    Map<ReadValue, String> readings(boolean lastStep) {
         if (!lastStep && !cluster.ranApplication()) {
             read.values().removeIf(value -> value instanceof ActorView view && view.starts() != SERVICE);
         }
-        Map<String, String> texts = new LinkedHashMap<>();
+        Map<ReadValue, String> texts = new LinkedHashMap<>();
         read.forEach((name, value) -> {
             if (value instanceof ActorView view && view.state() instanceof Map<?, ?> parts) {
-                parts.forEach((key, part) -> texts.put(name + " " + key, cluster.text(part)));
+                parts.forEach((key, part) -> texts.put(name.part(key), cluster.text(part)));
             } else if (value instanceof NodeView view) {
-                view.fields((field, part) -> texts.put(name + " " + field, cluster.text(part)));
+                view.fields((field, part) -> texts.put(name.part(field), cluster.text(part)));
             } else if (!name.equals(CLIENTS)) {
                 texts.put(name, cluster.text(value));
             }
         });
-        texts.replaceAll(Secrets::mask);
+        texts.replaceAll((value, text) -> Secrets.mask(value.name().words(), text));
         return texts;
     }
 
-    private String describe(Map.Entry<String, Object> read) {
+    private Clause describe(Map.Entry<ReadValue, Object> read) {
+        Clause name = read.getKey().name();
         if (read.getValue() instanceof NodeView view) {
-            return read.getKey() + " " + ActorView.describe(view, cluster::text);
+            return Clause.of("%s %s", name, ActorView.describe(view, cluster::text));
         } else if (!read.getKey().equals(CLIENTS)) {
-            return read.getKey() + " is " + Secrets.mask(read.getKey(), cluster.text(read.getValue()));
+            return Clause.of("%s is %s", name, Secrets.mask(name.words(), cluster.text(read.getValue())));
         }
         List<?> answers = (List<?>) read.getValue();
         int unshown = Math.max(0, answers.size() - MAX_SHOWN);
-        return "clients were told " + (unshown == 0 ? "" : "… ")
-                + cluster.text(answers.subList(unshown, answers.size()));
+        return Clause.of(unshown == 0 ? "clients were told %s" : "clients were told … %s",
+                cluster.text(answers.subList(unshown, answers.size())));
     }
 
     /** Returns a property that has a new memory, which the text of its violation shows. */

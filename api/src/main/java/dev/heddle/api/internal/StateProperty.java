@@ -5,6 +5,7 @@ import dev.heddle.api.States;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.ReadValue;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.jvm.race.LockedStateException;
@@ -81,7 +82,7 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
         }
 
         @Override
-        public Map<String, String> readings(Cluster cluster) {
+        public Map<ReadValue, String> readings(Cluster cluster) {
             ReadStates states = new ReadStates(cluster, scenario);
             return states.readings(states.violates(holds));
         }

@@ -7,6 +7,7 @@ import dev.heddle.api.internal.SharedDatabases;
 import dev.heddle.api.internal.SharedDatabases.SqlServer;
 import dev.heddle.api.internal.SharedDatabases.SqlSession;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.log.Clause;
 import java.lang.reflect.Field;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -185,7 +186,7 @@ public final class H2Database implements Service<Map<String, List<List<Object>>>
         if (connection == null) {
             throw HookError.wrong(toString(), "is not a part of the scenario; add it with Scenario.uses");
         }
-        return ReadStates.queried("the result of " + query, rows(connection, query));
+        return ReadStates.queried(Clause.of("the result of %s", query), rows(connection, query));
     }
 
     private static List<List<Object>> rows(Connection connection, String query) {

@@ -3,6 +3,7 @@ package dev.heddle.harness.delivery;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.Preemptions;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class Deviations {
     /** The label of the step in which a thread goes on. */
-    public static final String RESUME = "resume";
+    public static final String RESUME = TaskKind.RESUME.label();
 
     /** The place of a preemption within the actor library, directly after it has enqueued a message. */
     public static final String AFTER_SEND = "send";

@@ -1,7 +1,7 @@
 package dev.heddle.harness.delivery;
 
 import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.world.Port;
 
 /**
@@ -25,6 +25,6 @@ public final class Resumption extends Task {
 
     @Override
     protected String describe() {
-        return Run.RESUME_AT + place;
+        return TaskKind.RESUME_AT.label(place);
     }
 }

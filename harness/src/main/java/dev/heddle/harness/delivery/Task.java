@@ -1,12 +1,13 @@
 package dev.heddle.harness.delivery;
 
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.Event;
 
 /** Work within a node that is not a message: the body of a future, the start of an actor, a thread that continues. */
 public abstract non-sealed class Task extends Pending {
     /** The label of a task that was submitted to a pool. */
-    public static final String FUTURE = "Future";
+    public static final String FUTURE = TaskKind.FUTURE.label();
 
     protected Task(Endpoint owner) {
         super(owner);

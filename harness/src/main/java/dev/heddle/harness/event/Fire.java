@@ -22,6 +22,10 @@ public record Fire(String owner, String timer, int occurrence) implements Handov
         return new Fire(owned.owner(), owned.name(), owned.occurrence());
     }
 
+    public TimerKind kind() {
+        return TimerKind.of(timer);
+    }
+
     @Override
     public String line() {
         return "fire " + owner + " " + Escapes.escape(timer) + " #" + occurrence;

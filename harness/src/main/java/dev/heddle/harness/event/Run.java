@@ -10,9 +10,6 @@ import java.util.function.UnaryOperator;
 
 /** Execution of a task. */
 public record Run(String owner, String task, int occurrence) implements Handover {
-    /** The beginning of the text of a task that continues preempted code. The place follows it. */
-    public static final String RESUME_AT = "resume at ";
-
     public static final Verb VERB = new Verb("run n1 TASK#1", (form, rest) -> {
         Owned owned = form.owned(rest, "#");
         return new Run(owned.owner(), owned.name(), owned.occurrence());
@@ -34,9 +31,13 @@ public record Run(String owner, String task, int occurrence) implements Handover
                 : owner + " runs " + shown.apply(task) + " #" + occurrence;
     }
 
+    public TaskKind kind() {
+        return TaskKind.of(task);
+    }
+
     /** Returns the place at which this task continues preempted code, or null for other tasks. */
     public String resumesAt() {
-        return task.startsWith(RESUME_AT) ? task.substring(RESUME_AT.length()) : null;
+        return kind() == TaskKind.RESUME_AT ? TaskKind.RESUME_AT.subject(task) : null;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.heddle.harness.failure;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.UnreadableException;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,32 +13,45 @@ import java.util.stream.Stream;
  * An action of the target that cannot be replayed: it blocked, hung, or used a thread or clock that Heddle does not
  * control.
  *
- * @param what one line that describes the action and its origin
+ * @param action one line that describes the action and its origin. Its subject, if any, is the actor or thread.
  * @param remedy one line that describes the fix
  * @param culprit an exception whose stack trace shows the place
  * @param exceedsLimit true if the code has used too much time, memory or steps, as a livelock does; false if it needs
  *     something that Heddle does not simulate
  */
-public record UncontrolledBehavior(String what, String remedy, Throwable culprit, boolean exceedsLimit) {
+public record UncontrolledBehavior(Clause action, String remedy, Throwable culprit, boolean exceedsLimit) {
     /** The words by which the exception of a refused call is recognized, even if a library has wrapped its text. */
     public static final String REFUSED = "(refused by Heddle)";
 
     private static final int MAX_LINES = 200;
 
     public UncontrolledBehavior {
-        what = Secrets.mask(what);
         remedy = Secrets.mask(remedy);
         culprit = UnreadableException.unlessReadable(culprit);
     }
 
     /** Describes code that needs something that Heddle does not simulate. */
     public UncontrolledBehavior(String what, String remedy, Throwable culprit) {
-        this(what, remedy, culprit, false);
+        this(Clause.value(what), remedy, culprit, false);
+    }
+
+    /** Describes the action that an actor or thread is taking now. */
+    public static UncontrolledBehavior by(String actor, String what, String remedy, boolean exceedsLimit) {
+        Clause action = Clause.of("%s %s", Clause.subject(actor), what);
+        IllegalStateException culprit = new IllegalStateException(actor + " " + what);
+        // The stack should begin where the action was refused.
+        culprit.setStackTrace(Stream.of(culprit.getStackTrace()).skip(1).toArray(StackTraceElement[]::new));
+        return new UncontrolledBehavior(action, remedy, culprit, exceedsLimit);
     }
 
     /** Describes code that has used too much time, memory or steps. */
     public static UncontrolledBehavior overLimit(String what, String remedy, Throwable culprit) {
-        return new UncontrolledBehavior(what, remedy, culprit, true);
+        return new UncontrolledBehavior(Clause.value(what), remedy, culprit, true);
+    }
+
+    /** Returns the action in one line. */
+    public String what() {
+        return action.words();
     }
 
     /** Returns true if an exception, or one of its causes, comes from a refused call. */

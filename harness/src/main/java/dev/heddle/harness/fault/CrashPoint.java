@@ -12,7 +12,6 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.world.World;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -98,9 +97,9 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
     }
 
     @Override
-    public String words(UnaryOperator<String> shown) {
+    public String wordsDuring(String delivery) {
         return nodes().get(0) + (losesPower ? " loses power" : " crashes") + " after " + point.operation().id() + " "
-                + point.count() + " while " + during.words(shown);
+                + point.count() + " while " + delivery;
     }
 
     @Override

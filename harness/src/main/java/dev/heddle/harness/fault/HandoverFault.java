@@ -9,14 +9,23 @@ import dev.heddle.harness.replay.ReplayableEvent;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A fault of a node while it handles a message, timer or task. */
-interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery {
+public interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery {
     /** Returns the delivery that the fault disturbs. */
     Handover during();
 
     /** Returns the same fault during another delivery. */
     HandoverFault during(Handover other);
+
+    /** Returns the words for this fault, given those for the delivery. */
+    String wordsDuring(String delivery);
+
+    @Override
+    default String words(UnaryOperator<String> shown) {
+        return wordsDuring(during().words(shown));
+    }
 
     /** Returns the message, timer or task of the delivery, or null if it cannot be delivered next. */
     default Pending pending(World world, Match match) {

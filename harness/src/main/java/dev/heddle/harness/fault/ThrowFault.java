@@ -9,7 +9,6 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
-import java.util.function.UnaryOperator;
 
 /** Throws an exception instead of running a handler. The delivery is lost, and supervision handles the exception. */
 record ThrowFault(Handover during) implements HandoverFault {
@@ -45,8 +44,8 @@ record ThrowFault(Handover during) implements HandoverFault {
     }
 
     @Override
-    public String words(UnaryOperator<String> shown) {
-        return during.words(shown) + ", and an exception is injected before the handler runs";
+    public String wordsDuring(String delivery) {
+        return delivery + ", and an exception is injected before the handler runs";
     }
 
     @Override

@@ -1,10 +1,11 @@
 package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.event.At;
+import dev.heddle.harness.fault.PartitionFault;
+import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,9 +18,6 @@ final class FindCauses {
     /** The parts of a text that differ between executions of the same bug: quoted texts, contents, and numbers. */
     private static final Pattern VALUE =
             Pattern.compile("\"[^\"]*\"|\\[[^\\[\\]]*]|\\{[^{}]*}|-?[0-9][0-9a-f.,-]*(?<![.,])");
-
-    /** The keywords of the events that end a fault. */
-    private static final Set<String> REPAIRS = Set.of("heal", "recover");
 
     private FindCauses() {}
 
@@ -44,10 +42,15 @@ final class FindCauses {
 
     /** Returns the kinds of fault in a schedule, as in {@code after crash, partition}. */
     static String faults(Schedule schedule) {
-        String kinds = schedule.events().stream().filter(FindCauses::isFault)
-                .map(event -> At.plain(event).line().split(" ", 2)[0]).filter(word -> !REPAIRS.contains(word))
-                .distinct().sorted().collect(Collectors.joining(", "));
+        String kinds = schedule.events().stream().filter(FindCauses::isFault).map(At::plain)
+                .filter(event -> !isRepair(event)).map(Event::keyword).distinct().sorted()
+                .collect(Collectors.joining(", "));
         return kinds.isEmpty() ? "without faults" : "after " + kinds;
+    }
+
+    private static boolean isRepair(Event event) {
+        return event instanceof Recover || event instanceof PartitionFault.Heal
+                || event instanceof PartitionFault.HealAll;
     }
 
     /** Returns true for a fault. A schedule lists a fault within a delivery only if that fault has happened. */

@@ -29,12 +29,23 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
     /**
      * One access of a race.
      *
-     * @param thread the actor, task or thread in words
+     * @param thread the actor or thread
      * @param action the access in words, such as {@code calls put}
-     * @param inActor true if an actor was handling a message
+     * @param context the kind of code that was running
      * @param stack the frames of the application, the innermost first
      */
-    public record Side(String thread, String action, boolean inActor, List<StackTraceElement> stack) {
+    public record Side(String thread, String action, Context context, List<StackTraceElement> stack) {
+        /** The kinds of code that a thread runs. */
+        public enum Context {
+            HANDLER,
+            TASK,
+            OTHER
+        }
+
+        public boolean inActor() {
+            return context == Context.HANDLER;
+        }
+
         String place() {
             return stack.isEmpty() ? "?" : stack.get(0).getFileName() + ":" + stack.get(0).getLineNumber();
         }
@@ -74,8 +85,10 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
     }
 
     private String words(Side side) {
-        boolean repeated = side != sides.get(0) && side.thread.equals(sides.get(0).thread);
-        return (repeated ? side.thread.replaceFirst("^a ", "another ") : side.thread) + " " + side.action;
+        Side first = sides.get(0);
+        boolean repeated = side != first && side.thread.equals(first.thread) && side.context == first.context;
+        String task = side.context != Side.Context.TASK ? "" : repeated ? "another task of " : "a task of ";
+        return task + side.thread + " " + side.action;
     }
 
     /** Returns the lines of all stacks, followed by the way to accept the race. */

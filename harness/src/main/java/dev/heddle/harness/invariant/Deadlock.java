@@ -1,5 +1,6 @@
 package dev.heddle.harness.invariant;
 
+import dev.heddle.harness.log.Clause;
 import java.util.List;
 
 /**
@@ -7,6 +8,6 @@ import java.util.List;
  *
  * @param nodes the names of the threads' nodes
  * @param kind a word for the kind of deadlock
- * @param description one line that tells who waits for whom, and where
+ * @param description one line that tells who waits for whom, and where. Its subjects are the threads.
  */
-public record Deadlock(List<String> nodes, String kind, String description) {}
+public record Deadlock(List<String> nodes, String kind, Clause description) {}

@@ -28,10 +28,10 @@ public interface Monitor {
     }
 
     /**
-     * Returns the values that the property reads now, as texts by their names. Explanations show how they change.
+     * Returns the values that the property reads now, as texts. Explanations show how they change.
      * Values that the last step cannot have changed may be left out.
      */
-    default Map<String, String> readings(Cluster cluster) {
+    default Map<ReadValue, String> readings(Cluster cluster) {
         return Map.of();
     }
 

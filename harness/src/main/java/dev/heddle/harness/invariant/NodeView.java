@@ -1,5 +1,6 @@
 package dev.heddle.harness.invariant;
 
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.ObjectText;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -34,7 +35,7 @@ public interface NodeView {
      * @param added the elements that a list has gained, or the new value
      * @return null for the usual words
      */
-    default String describeChange(String field, List<String> removed, List<String> added) {
+    default Clause describeChange(String field, List<String> removed, List<String> added) {
         return null;
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.invariant;
 
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.secret.Secrets;
 import java.util.LinkedHashSet;
@@ -13,34 +14,74 @@ import java.util.Objects;
  * @param nodes the names of the nodes that violate it, in the order of the detail, without duplicates
  * @param kind a text that distinguishes violations of one invariant, without names of nodes (for an exception its class
  *     and top frame in the target), or empty
- * @param detail a one-line description
- * @param advice further lines, such as stacks and the way to switch off a check that the user did not ask for
  */
-public record Violation(String invariant, List<String> nodes, String kind, String detail, String advice) {
+public record Violation(String invariant, List<String> nodes, String kind, Description description) {
+    /** The suffix of {@link #kind} for an exception without a stack trace. It matches any location. */
+    public static final String NOWHERE = "@?";
+
+    /**
+     * The words of a violation, which are only output, and the facts behind them.
+     *
+     * @param detail one line
+     * @param advice further lines, such as stacks and the way to switch off a check that the user did not ask for
+     */
+    public record Description(String detail, String advice, Evidence evidence) {
+        public Description {
+            detail = Secrets.mask(StableText.of(detail));
+            advice = Secrets.mask(advice);
+        }
+    }
+
     public Violation {
         Objects.requireNonNull(invariant, "invariant");
         nodes = List.copyOf(new LinkedHashSet<>(nodes));
         kind = StableText.of(kind);
-        detail = Secrets.mask(StableText.of(detail));
-        advice = Secrets.mask(advice);
     }
 
-    /** Creates a violation without advice. */
+    /** Creates a violation without advice and evidence. */
     public Violation(String invariant, List<String> nodes, String kind, String detail) {
-        this(invariant, nodes, kind, detail, "");
+        this(invariant, nodes, kind, new Description(detail, "", Evidence.NONE));
     }
 
-    /** The suffix of {@link #kind} for an exception without a stack trace. It matches any location. */
-    public static final String NOWHERE = "@?";
-
-    /** Creates a violation without a kind. */
+    /** Creates a violation without a kind and evidence. */
     public static Violation of(String invariant, List<String> nodes, String detail) {
         return new Violation(invariant, nodes, "", detail);
     }
 
+    /** Creates a violation without a kind. The values of the clause are its evidence. */
+    public static Violation of(String invariant, List<String> nodes, Clause detail) {
+        return of(invariant, nodes, detail.words()).with(Evidence.in(detail));
+    }
+
+    public String detail() {
+        return description.detail;
+    }
+
+    public String advice() {
+        return description.advice;
+    }
+
+    public Evidence evidence() {
+        return description.evidence;
+    }
+
+    public Violation with(Evidence evidence) {
+        return new Violation(invariant, nodes, kind, new Description(detail(), advice(), evidence));
+    }
+
+    /** Returns a copy whose evidence is these names of fields or values. */
+    public Violation showing(String... values) {
+        return with(new Evidence(List.of(values), List.of(), -1));
+    }
+
+    /** Returns a copy with other words for the same facts. */
+    public Violation withWords(String detail, String advice) {
+        return new Violation(invariant, nodes, kind, new Description(detail, advice, evidence()));
+    }
+
     /** Returns a copy with the advice for a {@linkplain Invariant#builtIn built-in} invariant. */
     public Violation ofBuiltIn() {
-        return new Violation(invariant, nodes, kind, detail, (advice.isEmpty() ? "" : advice + "\n")
+        return withWords(detail(), (advice().isEmpty() ? "" : advice() + "\n")
                 + "if this behavior is intended, add skipInvariants(\"" + invariant
                 + "\") to the scenario, or use --skip-invariant " + invariant);
     }
@@ -62,7 +103,7 @@ public record Violation(String invariant, List<String> nodes, String kind, Strin
 
     /** Returns a one-line summary. */
     public String headline() {
-        return invariant + " violated" + (nodes.isEmpty() ? "" : " by " + String.join(", ", nodes)) + ": " + detail;
+        return invariant + " violated" + (nodes.isEmpty() ? "" : " by " + String.join(", ", nodes)) + ": " + detail();
     }
 
     /** Returns the shape: the invariant's id and the kind. Violations of equal shape count as the same bug. */

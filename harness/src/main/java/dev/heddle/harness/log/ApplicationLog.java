@@ -89,7 +89,7 @@ public final class ApplicationLog {
     public void addFrom(Object actor, String level, String text) {
         if (recording && lines.size() < MAX_LINES) {
             String stable = Secrets.mask(StableText.of(text));
-            notes.add(level.equals(LogLine.DISK) ? Note.Kind.LOSS : Note.Kind.LOG, stable, level);
+            notes.add(level.equals(LogLine.DISK) ? Note.Kind.LOSS : Note.Kind.LOG, Clause.value(stable), level);
             lines.add(new LogLine(actor == null ? "system" : actor.toString(), level, stable.length() <= MAX_TEXT
                     ? stable
                     : stable.substring(0, MAX_TEXT) + "… (length " + stable.length() + ")"));

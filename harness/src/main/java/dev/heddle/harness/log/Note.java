@@ -1,27 +1,21 @@
 package dev.heddle.harness.log;
 
-import dev.heddle.harness.secret.Secrets;
-
 /**
  * A fact about a step that only its story needs. Taking notes is slow, so searches and traces do without them.
  *
- * @param text a clause without its subject, such as {@code closes its connection with n2}, unless the kind says
+ * @param clause an action without its actor, such as {@code closes its connection with n2}, unless the kind says
  *     otherwise
- * @param about the thing that the note is about, as the kind defines it, or an empty text
+ * @param about the id of the thing that the note is about, as the kind defines it, or an empty text
  */
-public record Note(Kind kind, String text, String about, Site site) {
-    /** The value that has changed if a group gives a node other partitions. */
-    public static final String ASSIGNMENT = "the assignment";
+public record Note(Kind kind, Clause clause, String about, Site site) {
+    /** The id of the value that changes if a group gives a node other partitions. */
+    public static final String ASSIGNMENT = "<assignment>";
 
-    /** The subject of the note that says which version of the application a process starts. */
-    public static final String VERSION = "the version";
+    /** The id of the version of the application that a process starts. */
+    public static final String VERSION = "<version>";
 
-    /** The beginning of the subject of a note that is about a table of a database. */
-    public static final String TABLE = "table ";
-
-    public Note {
-        text = Secrets.mask(text);
-    }
+    /** The prefix of the id of a database table. */
+    public static final String TABLE = "<table>";
 
     /** The kinds of note. If a step has too many for one sentence, those that come first here are kept. */
     public enum Kind {
@@ -36,16 +30,16 @@ public record Note(Kind kind, String text, String about, Site site) {
         /** An access to the variable that the note is about. */
         WRITE,
         READ,
-        /** A new message, timer or task. The text is a timer's delay in nanoseconds. */
+        /** A new message, timer or task. The clause is a timer's delay in nanoseconds. */
         CREATION,
-        /** A line of the log. The note is about its level. */
+        /** A line of the log, which is the clause. The note is about its level. */
         LOG,
         WAIT,
         /** The start or the end of a handler. The note is about the actor that runs from then on. */
         ACTOR,
         /** A line of the application that has run. */
         LINE,
-        /** A read of a duration in the configuration. The text is its nanoseconds, and the note is about its path. */
+        /** A read of a duration in the configuration. The clause is its nanoseconds; the note is about its path. */
         SETTING,
         /** Like {@link #SETTING}, for a duration that has its default value. */
         DEFAULT_SETTING,
@@ -53,7 +47,7 @@ public record Note(Kind kind, String text, String about, Site site) {
         FAILED_CALL,
         /** The origin of an exception that no code has handled. */
         THROW,
-        /** An exception that may fail a test. The text is the kind of that violation. */
+        /** An exception that may fail a test. The clause is the kind of that violation. */
         FAILURE
     }
 
@@ -69,5 +63,15 @@ public record Note(Kind kind, String text, String about, Site site) {
 
     public String place() {
         return site.place;
+    }
+
+    /** Returns the value of a note whose clause is only a value. */
+    public String value() {
+        return (String) clause.arguments().get(0);
+    }
+
+    /** Returns the duration of a setting, or the delay of a new timer. */
+    public long nanos() {
+        return (Long) clause.arguments().get(0);
     }
 }

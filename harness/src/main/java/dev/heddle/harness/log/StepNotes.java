@@ -30,10 +30,10 @@ public final class StepNotes {
     }
 
     /** Adds a note to the calling thread's execution, if anybody wants it. */
-    public static void note(Note.Kind kind, Supplier<String> text) {
+    public static void note(Note.Kind kind, Supplier<Clause> clause) {
         StepNotes notes = current();
         if (notes != null) {
-            notes.add(kind, text.get(), "");
+            notes.add(kind, clause.get(), "");
         }
     }
 
@@ -75,9 +75,9 @@ public final class StepNotes {
     }
 
     /** Adds a note at the line that the calling thread runs, if notes are wanted. */
-    public void add(Note.Kind kind, String text, String about) {
+    public void add(Note.Kind kind, Clause clause, String about) {
         if (wanted) {
-            Note note = new Note(kind, text, about, sites.get());
+            Note note = new Note(kind, clause, about, sites.get());
             notes.add(() -> note);
         }
     }
@@ -87,7 +87,7 @@ public final class StepNotes {
         return wanted ? sites.get() : Note.Site.NONE;
     }
 
-    /** Adds a note whose text is known only at the end of the step. */
+    /** Adds a note whose clause is known only at the end of the step. */
     public void addLazily(Supplier<Note> note) {
         notes.add(note);
     }

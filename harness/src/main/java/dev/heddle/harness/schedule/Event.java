@@ -17,6 +17,11 @@ public interface Event {
     /** Returns the event's line in a schedule, without a line break. */
     String line();
 
+    /** Returns the keyword with which the event's line begins. */
+    default String keyword() {
+        return line().split(" ", 2)[0];
+    }
+
     /**
      * Returns a readable sentence, without a full stop.
      *

@@ -65,8 +65,8 @@ final class Deadlines {
             Goal goal = open.remove(0);
             Violation missed = goal.violation().get();
             if (missed != null) {
-                return new Violation(missed.invariant(), missed.nodes(), missed.kind(), missed.detail()
-                        + " (its deadline is " + Form.seconds(goal.within().toNanos()) + " after faults stop)");
+                return missed.withWords(missed.detail()
+                        + " (its deadline is " + Form.seconds(goal.within().toNanos()) + " after faults stop)", "");
             }
         }
         return null;

@@ -3,12 +3,14 @@ package dev.heddle.harness.suite;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.secret.Secrets;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,10 +28,11 @@ public record TestFailure(String type, String message, String place, List<String
     public static final String INVARIANT = "test-passes";
 
     /** The type of the failure of a test that has exceeded a limit. */
-    public static final String LIVELOCK = "livelock";
+    private static final String LIVELOCK = "livelock";
 
     private static final int MAX_MESSAGE = 300;
     private static final int MAX_FRAMES = 8;
+    private static final Pattern QUOTED = Pattern.compile("(?<!\\S)\"(.+?)\"( \\(| was |$)");
 
     public TestFailure {
         stack = List.copyOf(stack);
@@ -108,7 +111,15 @@ public record TestFailure(String type, String message, String place, List<String
     public Violation violation() {
         return new Violation(INVARIANT, List.of(), place.isEmpty() ? type : type + "@" + place,
                 text(type, message) + at(isRace() ? "" : place)
-                        + causes.stream().map(", "::concat).collect(Collectors.joining()));
+                        + causes.stream().map(", "::concat).collect(Collectors.joining()))
+                .with(isRace() ? Evidence.NONE : evidence());
+    }
+
+    /** Returns the messages of the exceptions. The strings that an assertion quotes are the subjects. */
+    private Evidence evidence() {
+        List<String> messages = Stream.concat(Stream.of(message), causes.stream()).toList();
+        return new Evidence(messages, messages.stream().flatMap(text -> QUOTED.matcher(text).results())
+                .map(quoted -> quoted.group(1)).toList(), -1);
     }
 
     /** Returns true if a frame is the failure's {@link #place}. */
@@ -119,5 +130,10 @@ public record TestFailure(String type, String message, String place, List<String
     /** Returns true if the test has passed its own assertions, but had a data race. */
     public boolean isRace() {
         return type.equals(DataRace.INVARIANT);
+    }
+
+    /** Returns the first of the {@linkplain #lines lines}, without calling an exceeded limit a livelock. */
+    public String neutralLine() {
+        return type.equals(LIVELOCK) ? message : text(type, message);
     }
 }

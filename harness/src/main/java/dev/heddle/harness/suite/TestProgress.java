@@ -3,6 +3,7 @@ package dev.heddle.harness.suite;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.log.Clause;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ public final class TestProgress {
     private final Set<String> planned = new LinkedHashSet<>();
     private final Map<String, TestResult> results = new LinkedHashMap<>();
     private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
-    private final Map<String, String> deadlocks = new HashMap<>();
+    private final Map<String, Clause> deadlocks = new HashMap<>();
     private final Set<String> concurrent = new HashSet<>();
     /** The step in which the last test ended, and the last step that created work for another thread or an actor. */
     private long lastEndStep;
@@ -37,7 +38,7 @@ public final class TestProgress {
     private Throwable fatal;
     private Throwable race;
     private final Set<Remark> remarks = new HashSet<>();
-    private String deadlock;
+    private Clause deadlock;
 
     /** The last call that was refused with an ordinary exception, and true if the running test has made it. */
     private UncontrolledBehavior denial;
@@ -150,7 +151,7 @@ public final class TestProgress {
     }
 
     /** Records a deadlock for the test that finishes next. The test does not fail, as it may expect the deadlock. */
-    public synchronized void deadlocked(String description) {
+    public synchronized void deadlocked(Clause description) {
         deadlock = deadlock == null ? description : deadlock;
     }
 
@@ -213,7 +214,7 @@ public final class TestProgress {
     }
 
     /** Returns the description of the first deadlock during a test, or null. */
-    public synchronized String deadlock(String test) {
+    public synchronized Clause deadlock(String test) {
         return deadlocks.get(test);
     }
 

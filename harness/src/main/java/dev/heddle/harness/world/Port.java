@@ -24,6 +24,7 @@ import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.random.NodeRandom;
 import java.util.Collections;
@@ -225,7 +226,7 @@ public final class Port {
             enters();
             return false;
         } catch (InjectedException lost) {
-            log.notes().add(Note.Kind.FAILED_CALL, "", "");
+            log.notes().add(Note.Kind.FAILED_CALL, Clause.NONE, "");
             return true;
         }
     }
@@ -292,7 +293,7 @@ public final class Port {
     public void refused(UncontrolledBehavior refusal) {
         failures.refused(refusal);
         // Without the name of the actor or thread, so that all nodes with the same code have one line.
-        remark(new Remark(Remark.Topic.REFUSED, refusal.what().split(" ", 2)[1]));
+        remark(new Remark(Remark.Topic.REFUSED, refusal.action().words(actor -> "").strip()));
     }
 
     /** Returns the {@linkplain #refused refusals} of this execution, the latest last. */

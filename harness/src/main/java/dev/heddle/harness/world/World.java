@@ -26,6 +26,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
@@ -83,8 +84,8 @@ public final class World {
 
     private void noteCreation(Pending pending) {
         if (log.notes().areWanted()) {
-            String delay = pending instanceof Timer timer ? Long.toString(timer.deadlineNanos() - nowNanos()) : "";
-            log.notes().add(Note.Kind.CREATION, delay, Integer.toString(history.size() - 1));
+            long delayNanos = pending instanceof Timer timer ? timer.deadlineNanos() - nowNanos() : 0;
+            log.notes().add(Note.Kind.CREATION, Clause.value(delayNanos), Integer.toString(history.size() - 1));
         }
     }
 

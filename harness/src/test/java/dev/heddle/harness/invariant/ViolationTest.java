@@ -36,6 +36,6 @@ class ViolationTest {
     void rejectsNullArguments() {
         assertThrows(NullPointerException.class, () -> new Violation(null, List.of(), "", ""));
         assertThrows(NullPointerException.class, () -> new Violation("a", List.of(), null, ""));
-        assertThrows(NullPointerException.class, () -> new Violation("a", List.of(), "", null));
+        assertThrows(NullPointerException.class, () -> new Violation("a", List.of(), "", (String) null));
     }
 }

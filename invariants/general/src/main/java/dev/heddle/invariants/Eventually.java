@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.invariant.ReadValue;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ record Eventually(String id, Supplier<FairEndMonitor> property) implements Invar
         }
 
         @Override
-        public Map<String, String> readings(Cluster cluster) {
+        public Map<ReadValue, String> readings(Cluster cluster) {
             return property.readings(cluster);
         }
 

@@ -41,6 +41,7 @@ final class NoChangedMessage implements Invariant {
         return new Violation(ID, message.nodes(), message.kind(),
                 message.from() + " sent " + Excerpt.contrasted(message.sent(), message.received()) + " to "
                         + message.to() + ", which received " + Excerpt.contrasted(message.received(), message.sent())
-                        + ": the message changed on its way because it shares mutable state");
+                        + ": the message changed on its way because it shares mutable state")
+                .showing(message.sent(), message.received());
     }
 }

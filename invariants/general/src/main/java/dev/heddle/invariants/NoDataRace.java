@@ -2,6 +2,7 @@ package dev.heddle.invariants;
 
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.EventMonitor;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
@@ -22,8 +23,8 @@ final class NoDataRace implements Invariant {
     public EventMonitor newMonitor() {
         return (cluster, acted) -> {
             DataRace race = cluster.race();
-            return race == null ? null : new Violation(
-                    id(), List.of(race.node()), race.places(), race.description(), String.join("\n", race.details()));
+            return race == null ? null : new Violation(id(), List.of(race.node()), race.places(),
+                    new Violation.Description(race.description(), String.join("\n", race.details()), Evidence.NONE));
         };
     }
 }

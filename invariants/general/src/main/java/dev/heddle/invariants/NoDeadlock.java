@@ -23,7 +23,7 @@ final class NoDeadlock implements Invariant {
     public EventMonitor newMonitor() {
         return (cluster, acted) -> {
             Deadlock found = cluster.deadlock();
-            return found == null ? null : new Violation(ID, found.nodes(), found.kind(), found.description());
+            return found == null ? null : new Violation(ID, found.nodes(), found.kind(), found.description().words());
         };
     }
 }

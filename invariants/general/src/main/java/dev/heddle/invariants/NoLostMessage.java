@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import java.util.List;
 
 /**
@@ -50,11 +51,11 @@ record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant 
     private Violation violation(LostMessage message) {
         String text = Text.line(message.text());
         return Violation.of(id, List.of(message.node()), switch (reason) {
-            case UNHANDLED -> message.receiver() + " does not handle " + text;
+            case UNHANDLED -> Clause.of("%s does not handle %s", message.receiver(), text);
             case DEAD_LETTER ->
-                message.node() + " sent " + text + " to " + message.receiver() + ", which is not running";
-            case ANSWERED_EARLY -> message.node() + " answered " + message.receiver() + ", but \"" + text
-                    + "\" was lost before it was stored";
+                Clause.of("%s sent %s to %s, which is not running", message.node(), text, message.receiver());
+            case ANSWERED_EARLY -> Clause.of("%s answered %s, but \"%s\" was lost before it was stored",
+                    message.node(), message.receiver(), Clause.subject(text));
         });
     }
 }

@@ -3,9 +3,11 @@ package dev.heddle.invariants;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.strategy.Workload;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -84,18 +86,19 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
             applies = probed || cluster.faultFree() && served;
             int waiting = answered.nextClearBit(0);
             if (probed && !probeAnswered) {
-                return Violation.of(ID, List.of(), "after faults have stopped, no node answers as promised to "
-                        + lastProbe.text()
-                        + (refusal == null ? "" : "; the last answer is " + Text.line(refusal)));
+                return Violation.of(ID, List.of(), Clause.of(
+                        "after faults have stopped, no node answers as promised to %s%s", lastProbe.text(),
+                        refusal == null ? "" : Clause.of("; the last answer is %s", Text.line(refusal))));
             } else if (probed && !despiteProbe || !cluster.faultFree() || waiting >= operations.size()) {
                 return null;
             }
             ClientEvent asked = operations.get(waiting);
             String node = cluster.name(asked.node());
-            String waits = asked.begins(ClientEvent.Role.SESSION) ? "a session of " + node + " did not end"
-                    : asked.client() + " sent " + Text.line(asked.text()) + " to " + node
-                            + " and was not answered as promised";
-            return Violation.of(ID, List.of(node), waits + ", although no fault happened");
+            boolean session = asked.begins(ClientEvent.Role.SESSION);
+            Clause waits = session ? Clause.of("a session of %s did not end", node) : Clause.of(
+                    "%s sent %s to %s and was not answered as promised", asked.client(), Text.line(asked.text()), node);
+            return Violation.of(ID, List.of(node), waits.words() + ", although no fault happened")
+                    .with(new Evidence(waits.values(), List.of(), session ? -1 : asked.operation()));
         }
 
         private void read(Cluster cluster) {

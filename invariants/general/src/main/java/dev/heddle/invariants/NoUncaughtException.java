@@ -12,6 +12,7 @@ import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * No uncaught exception: no exception leaves a handler or a thread, and no process exits with an error.
@@ -61,7 +62,8 @@ final class NoUncaughtException implements Invariant {
                         + (frame == null ? "" : " in " + frame)
                         + (isWithoutStack(origin) ? " (without its stack)" : "")
                         + CauseChain.causes(reason, cause -> Text.line(StableText.of(cause))));
-        return new Violation(ID, List.of(node), className(origin) + place(origin, frame), detail);
+        return new Violation(ID, List.of(node), className(origin) + place(origin, frame), detail)
+                .showing(failure.actor(), StableText.of(thrown), StableText.of(reason), Objects.toString(frame, ""));
     }
 
     private static String action(Throwable thrown) {

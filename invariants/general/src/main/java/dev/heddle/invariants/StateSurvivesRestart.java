@@ -67,7 +67,8 @@ final class StateSurvivesRestart implements Invariant {
 
         private static Violation violation(String node, Stored before, Stored now) {
             return Violation.of(ID, List.of(node), node + " had " + before + " before the crash, and " + now
-                    + " after it, each with " + Quantity.of(now.revision(), "stored change"));
+                    + " after it, each with " + Quantity.of(now.revision(), "stored change"))
+                    .showing(before.toString(), now.toString());
         }
 
         @Override

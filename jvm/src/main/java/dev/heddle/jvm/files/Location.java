@@ -1,5 +1,6 @@
 package dev.heddle.jvm.files;
 
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +8,7 @@ import java.nio.file.StandardWatchEventKinds;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -78,11 +80,15 @@ public record Location(Directory directory, String name, Inode inode) {
         Errno.EACCES.raiseIf(!directory.allows(Inode.WRITE));
     }
 
-    /** Notes an action for the story. The text has a {@code %s} for the path. */
-    void note(String form) {
+    /** Notes an action for the story. The template has a {@code %s} for the path. */
+    void note(String template) {
+        note(path -> Clause.of(template, path));
+    }
+
+    void note(Function<String, Clause> ofPath) {
         StepNotes notes = StepNotes.current();
         if (notes != null) {
-            notes.add(Note.Kind.ACTION, form.replace("%s", shownPath()), shownPath());
+            notes.add(Note.Kind.ACTION, ofPath.apply(shownPath()), shownPath());
         }
     }
 

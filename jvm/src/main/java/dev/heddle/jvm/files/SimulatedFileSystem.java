@@ -3,6 +3,7 @@ package dev.heddle.jvm.files;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
 import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.random.Mix64;
@@ -159,7 +160,7 @@ public final class SimulatedFileSystem {
                 file.resize(0);
             }
         } else if (inode instanceof RegularFile regular && regular.origin == null) {
-            at.note("opens %s (" + Quantity.of(inode.size(), "byte") + ")");
+            at.note(path -> Clause.of("opens %s (%s)", path, Quantity.of(inode.size(), "byte")));
         }
         return file;
     }
@@ -233,7 +234,7 @@ public final class SimulatedFileSystem {
                 requireRemovable(to.inode(), inode instanceof Directory);
             }
             beforeWrite(false);
-            to.note("renames " + from.shownPath() + " to %s");
+            to.note(path -> Clause.of("renames %s to %s", from.shownPath(), path));
             changeNames(from, to, inode);
         }
     }
@@ -301,7 +302,8 @@ public final class SimulatedFileSystem {
     void force(Inode inode) throws ErrnoException {
         beforeWrite(false);
         writeBack.force(inode);
-        StepNotes.note(Note.Kind.ACTION, () -> "forces " + (inode.links > 0 ? shown(inode.path()) : "a deleted file"));
+        StepNotes.note(Note.Kind.ACTION, () -> inode.links > 0 ? Clause.of("forces %s", shown(inode.path()))
+                : Clause.of("forces a deleted file"));
         host.disk().done(DiskPoint.Operation.SYNC);
     }
 

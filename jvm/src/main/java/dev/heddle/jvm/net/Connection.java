@@ -4,6 +4,7 @@ import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Impairments;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.world.Port;
@@ -299,13 +300,15 @@ public final class Connection implements Impairments.Flow {
                 || client() != null && client().isClient());
     }
 
-    private String describeEnd(Segment.Kind kind) {
+    private Clause describeEnd(Segment.Kind kind) {
         if (!established) {
-            return (listeners == null ? "refuses a connection from " : "gives up connecting to ") + peerNode.name();
+            return Clause.of(listeners == null ? "refuses a connection from %s" : "gives up connecting to %s",
+                    peerNode.name());
         }
         long idleSeconds = TimeUnit.NANOSECONDS.toSeconds(port.nowNanos() - usedNanos);
-        return "closes its connection with " + peerNode.name() + (kind == Segment.Kind.RESET ? " by a reset" : "")
-                + (idleSeconds > 0 ? ", after " + idleSeconds + "s without traffic" : "");
+        return Clause.of("closes its connection with %s%s%s", peerNode.name(),
+                kind == Segment.Kind.RESET ? Clause.of(" by a reset") : "",
+                idleSeconds > 0 ? Clause.of(", after %s without traffic", idleSeconds + "s") : "");
     }
 
     /** Applies a change that shows that the peer is there. */
@@ -445,7 +448,8 @@ public final class Connection implements Impairments.Flow {
     void receive(byte[] data) {
         usedNanos = port.nowNanos();
         if (closed) {
-            port.log().notes().add(Note.Kind.EVENT, "discards bytes for a connection that it has closed", "");
+            port.log().notes().add(Note.Kind.EVENT, Clause.of("discards bytes for a connection that it has closed"),
+                    "");
             abort();
         } else if (!reset && data.length > 0) {
             if (tap != null) {

@@ -3,6 +3,7 @@ package dev.heddle.jvm.net;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.world.Port;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -35,7 +36,7 @@ final class DelayLine {
             held.remove().arrives.run();
         }
         if (!held.isEmpty()) {
-            timer = new EnvironmentTimer(receiver, "tcp-bytes", held.element().dueNanos, this::release);
+            timer = new EnvironmentTimer(receiver, TimerKind.TCP_BYTES.label(), held.element().dueNanos, this::release);
             port.arm(timer);
         }
     }
@@ -43,7 +44,7 @@ final class DelayLine {
     /** Lets everything arrive in the receiver's next step. */
     void hurry() {
         if (timer != null && port.cancel(timer)) {
-            timer = new EnvironmentTimer(receiver, "tcp-bytes", port.nowNanos(), () -> {
+            timer = new EnvironmentTimer(receiver, TimerKind.TCP_BYTES.label(), port.nowNanos(), () -> {
                 while (!held.isEmpty()) {
                     held.remove().arrives.run();
                 }

@@ -4,12 +4,13 @@ import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.NetworkHost.DnsFailure;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.TimerKind;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.world.Port;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -47,7 +48,7 @@ public record NameServer(Port port, Hosts hosts, Node client) {
         InetAddress address = failed ? null
                 : hosts.resolve(name, failure == DnsFailure.STALE ? port.nowNanos() - STALE_NANOS : Long.MAX_VALUE);
         if (failed) {
-            port.log().notes().add(Note.Kind.LOSS, "cannot look up " + name, "");
+            port.log().notes().add(Note.Kind.LOSS, Clause.of("cannot look up %s", name), "");
         } else if (address != null) {
             port.remark(Protocol.DNS.remark());
         }
@@ -66,7 +67,8 @@ public record NameServer(Port port, Hosts hosts, Node client) {
         if (questionEnd <= query.length) {
             Lookup lookup = lookUp(name.toString());
             byte[] response = response(ByteBuffer.wrap(query, 0, questionEnd), lookup);
-            port.arm(new EnvironmentTimer(client, "dns", port.nowNanos() + lookup.nanos, () -> reply.accept(response)));
+            port.arm(new EnvironmentTimer(client, TimerKind.DNS.label(), port.nowNanos() + lookup.nanos,
+                    () -> reply.accept(response)));
         }
     }
 

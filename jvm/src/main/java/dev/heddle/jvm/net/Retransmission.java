@@ -2,6 +2,7 @@ package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.world.Port;
 import java.util.concurrent.TimeUnit;
 
@@ -55,7 +56,7 @@ final class Retransmission {
                 userTimeoutSeconds == 0 ? plan.giveUpSeconds : Math.max(userTimeoutSeconds, plan.firstPauseSeconds);
         long total = Math.min(waitedSeconds + seconds, giveUpSeconds);
         long dueNanos = port.nowNanos() + TimeUnit.SECONDS.toNanos(total - waitedSeconds);
-        next = new EnvironmentTimer(connection.node(), "tcp-retransmission", dueNanos, () -> {
+        next = new EnvironmentTimer(connection.node(), TimerKind.TCP_RETRANSMISSION.label(), dueNanos, () -> {
             if (connection.isOver()) {
                 return;
             } else if (plan == CONNECT && connection.isEstablished()) {

@@ -5,6 +5,7 @@ import dev.heddle.harness.delivery.Impairments.Hit;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Packet;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -164,7 +165,7 @@ final class Segment extends Packet {
         if (end == 0) {
             noteLoss();
         } else {
-            note(Note.Kind.LOSS, "receives only " + end + " of " + data.length + " bytes from " + source().name());
+            note(Note.Kind.LOSS, Clause.of("receives only %s of %s bytes from %s", end, data.length, source().name()));
             deliver(0, 0, end);
         }
     }
@@ -175,18 +176,19 @@ final class Segment extends Packet {
     }
 
     private void noteLoss() {
-        note(Note.Kind.FAILED_CALL, "");
+        note(Note.Kind.FAILED_CALL, Clause.NONE);
     }
 
     private void noteEnd() {
         if (isEnd() && !sender.isRoutineEnd(kind) && !sender.peerNode.isService()) {
             String end = !sender.isEstablished() ? "has failed" : kind == Kind.RESET ? "is reset" : "is closed";
-            note(Note.Kind.ACTION, "learns that its connection with " + sender.node().name() + " " + end);
+            note(Note.Kind.ACTION,
+                    Clause.of("learns that its connection with %s %s", sender.node().name(), Clause.of(end)));
         }
     }
 
-    private void note(Note.Kind noteKind, String text) {
-        sender.port.log().notes().add(noteKind, text, "");
+    private void note(Note.Kind noteKind, Clause clause) {
+        sender.port.log().notes().add(noteKind, clause, "");
     }
 
     /** Returns a copy that has no effect, because TCP discards duplicates. */

@@ -6,6 +6,7 @@ import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Packet;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.world.Port;
 import java.net.InetAddress;
@@ -115,7 +116,7 @@ final class UdpNetwork {
             if (port.impairments().arriving(this) == null) {
                 arrives.run();
             } else {
-                port.log().notes().add(Note.Kind.FAILED_CALL, "", "");
+                port.log().notes().add(Note.Kind.FAILED_CALL, Clause.NONE, "");
             }
         }
 

@@ -145,8 +145,16 @@ public sealed interface Access {
 
         @Override
         public String action() {
-            return method.equals(Handlers.READS_ALL) ? "reads all of it" : "calls "
-                    + method.replace("$plus", "+").replace("$minus", "-").replace("$eq", "=").replace("$colon", ":");
+            return readsAll() ? "reads all of it" : "calls " + operator();
+        }
+
+        boolean readsAll() {
+            return method.equals(Handlers.READS_ALL);
+        }
+
+        /** Returns the name of the method as it is written in Java or Scala. */
+        String operator() {
+            return method.replace("$plus", "+").replace("$minus", "-").replace("$eq", "=").replace("$colon", ":");
         }
     }
 }

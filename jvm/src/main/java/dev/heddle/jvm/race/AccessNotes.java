@@ -1,5 +1,6 @@
 package dev.heddle.jvm.race;
 
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Excerpt;
@@ -90,7 +91,7 @@ public final class AccessNotes {
     /** Notes an operation whose memory is unknown. */
     public void operation(String place) {
         if (place.contains(":") && noted.add(place)) {
-            notes.addLazily(() -> new Note(Note.Kind.LINE, "", "", new Note.Site(place, "")));
+            notes.addLazily(() -> new Note(Note.Kind.LINE, Clause.NONE, "", new Note.Site(place, "")));
         }
     }
 
@@ -100,11 +101,11 @@ public final class AccessNotes {
         Note.Site site = new Note.Site(place, "");
         if (writes) {
             // The value of a field is known only after the write.
-            if (lastWrites.put(about, () -> new Note(Note.Kind.WRITE, words(access), about, site)) == null) {
+            if (lastWrites.put(about, () -> new Note(Note.Kind.WRITE, clause(access), about, site)) == null) {
                 notes.addLazily(() -> lastWrites.remove(about).get());
             }
         } else if (noted.add(about)) {
-            Note read = new Note(Note.Kind.READ, words(access), about, site);
+            Note read = new Note(Note.Kind.READ, clause(access), about, site);
             notes.addLazily(() -> read);
         }
     }
@@ -123,24 +124,28 @@ public final class AccessNotes {
         return known.number;
     }
 
-    private static String words(Access access) {
+    private static Clause clause(Access access) {
         if (access instanceof Access.OfCall call) {
-            return call.action().replace(" it", "") + text(call.key()).map("(%s)"::formatted).orElse("")
-                    + (call.action().startsWith("calls") ? " on " : " ") + call.subject();
+            Clause key = call.key() instanceof String string
+                    ? Clause.of("(\"%s\")", Clause.subject(Excerpt.ofValue(string)))
+                    : text(call.key()).map(text -> Clause.of("(%s)", text)).orElse(Clause.NONE);
+            return call.readsAll() ? Clause.of("reads all of%s %s", key, call.subject())
+                    : Clause.of(Clause.Type.CALL, "calls %s%s on %s", call.operator(), key, call.subject());
         } else if (access instanceof Access.OfElement element) {
-            return words(element.writes(), "element " + element.index() + " of an array",
+            return clause(element.writes(), Clause.of("element %s of an array", element.index()),
                     element.index() < 0 || element.index() >= Array.getLength(element.target())
                             ? null
                             : Array.get(element.target(), element.index()));
         }
         Access.OfField field = (Access.OfField) access;
-        return words(field.writes(), field.name().replaceAll(".*(\\.|\\$\\$)", ""), valueOf(field));
+        String name = field.name().replaceAll(".*(\\.|\\$\\$)", "");
+        Object value = valueOf(field);
+        return clause(field.writes(), name, value instanceof String string ? Secrets.mask(name, string) : value);
     }
 
-    private static String words(boolean writes, String name, Object value) {
-        Object shown = value instanceof String string ? Secrets.mask(name, string) : value;
-        return text(shown).map(text -> writes ? "sets " + name + " to " + text : "reads " + name + " = " + text)
-                .orElse((writes ? "sets " : "reads ") + name);
+    private static Clause clause(boolean writes, Object variable, Object value) {
+        return text(value).map(text -> Clause.of(writes ? "sets %s to %s" : "reads %s = %s", variable, text))
+                .orElse(Clause.of(writes ? "sets %s" : "reads %s", variable));
     }
 
     /** Returns the value of a field, or null if it is unknown. Returns {@code Void.class} if the field holds null. */

@@ -3,6 +3,7 @@ package dev.heddle.jvm.service;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.NamedTask;
 import dev.heddle.jvm.SimulatedProcess;
@@ -100,7 +101,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
 
             @Override
             protected String describe() {
-                return "wake-up";
+                return TimerKind.WAKE_UP.label();
             }
         };
         port().arm(timer);

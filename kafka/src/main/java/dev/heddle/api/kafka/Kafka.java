@@ -11,6 +11,7 @@ import dev.heddle.api.States;
 import dev.heddle.api.internal.ProcessSettings;
 import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.loading.TargetClassPath;
@@ -245,7 +246,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      * transaction is committed. While a partition has no leader, the calling property is not checked.
      */
     public List<KafkaRecord> records(String topic) {
-        return ReadStates.queried("the topic " + topic, running().records(topic, false));
+        return ReadStates.queried(Clause.of("the topic %s", topic), running().records(topic, false));
     }
 
     /** Returns the values of the {@link #records} of a topic. */
@@ -262,13 +263,14 @@ public final class Kafka implements Service<Map<String, List<String>>> {
             throw HookError.wrong("a property", "reads the acknowledged records of " + topic
                     + ", which TLS hides; remove tls(), or compare the topic with the application's answers");
         }
-        return ReadStates.queried("the acknowledged part of " + topic, running().acknowledged(topic));
+        return ReadStates.queried(Clause.of("the acknowledged part of %s", topic), running().acknowledged(topic));
     }
 
     /** Returns the offsets at which a consumer group would resume, by partition. Omits partitions without a commit. */
     public Map<Integer, Long> committedOffsets(String group, String topic) {
         return ReadStates.queried(
-                "the committed position of " + group + " in " + topic, running().committedOffsets(group, topic));
+                Clause.of("the committed position of %s in %s", group, topic),
+                running().committedOffsets(group, topic));
     }
 
     /**
@@ -279,7 +281,8 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      */
     public Processing processing(String topic, Function<States, ? extends Collection<?>> processed) {
         return new Processing(this, topic,
-                states -> ((ReadStates) states).readIfFirst("the processed records", processed.apply(states)),
+                states -> ((ReadStates) states).readIfFirst(Clause.of("the processed records"),
+                        processed.apply(states)),
                 KafkaRecord::value);
     }
 
@@ -294,7 +297,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
                 states -> {
                     Set<String> stored = new HashSet<>(values(topic));
                     return expected.apply(states).stream().filter(value -> !stored.contains(value)).findFirst()
-                            .map(value -> '"' + value + "\" was never published to " + topic);
+                            .map(value -> Clause.of("\"%s\" was never published to %s", Clause.subject(value), topic));
                 });
     }
 
@@ -308,12 +311,13 @@ public final class Kafka implements Service<Map<String, List<String>>> {
                 states -> {
                     List<String> leaders = running().leaders(topic);
                     for (int partition = 0; partition < leaders.size(); partition++) {
-                        ((ReadStates) states).read("the leader of " + topic + "-" + partition, leaders.get(partition));
+                        ((ReadStates) states).read(Clause.of("the leader of %s", topic + "-" + partition),
+                                leaders.get(partition));
                     }
                     Set<KafkaRecord> stored = new HashSet<>(records(topic));
                     return acknowledged(topic).stream().filter(record -> !stored.contains(record)).findFirst()
-                            .map(lost -> lost + " was acknowledged, but the leader " + leaders.get(lost.partition())
-                                    + " does not have it");
+                            .map(lost -> Clause.of("%s was acknowledged, but the leader %s does not have it",
+                                    lost.clause(), leaders.get(lost.partition())));
                 });
     }
 

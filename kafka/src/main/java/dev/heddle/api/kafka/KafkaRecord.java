@@ -1,6 +1,7 @@
 package dev.heddle.api.kafka;
 
 import dev.heddle.api.Experimental;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -42,7 +43,11 @@ public record KafkaRecord(String topic, int partition, long offset, String key, 
     /** Returns the value and the place, as in {@code "paid" (orders-0, offset 7)}. */
     @Override
     public String toString() {
-        return '"' + Excerpt.ofValue(String.valueOf(value)) + "\" (" + topic + "-" + partition + ", offset " + offset
-                + ")";
+        return clause().words();
+    }
+
+    Clause clause() {
+        return Clause.of("\"%s\" (%s, offset %s)",
+                Clause.subject(Excerpt.ofValue(String.valueOf(value))), topic + "-" + partition, offset);
     }
 }

@@ -5,6 +5,7 @@ import dev.heddle.api.Property;
 import dev.heddle.api.States;
 import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.log.Clause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,14 +51,14 @@ public final class Processing {
                 this::unprocessed);
     }
 
-    private Optional<String> unprocessed(States states) {
+    private Optional<Clause> unprocessed(States states) {
         Set<?> done = new HashSet<>(processed.apply(states));
         Set<Object> seen = new HashSet<>();
         for (KafkaRecord record : kafka.acknowledged(topic)) {
             Object id = identity.apply(record);
             if (!done.contains(id)) {
                 requireComparable(id, done);
-                return Optional.of(record + " was acknowledged, but never processed");
+                return Optional.of(Clause.of("%s was acknowledged, but never processed", record.clause()));
             } else if (!seen.add(id)) {
                 ((ReadStates) states).notCovered(topic + " has equal records, of which only one had to be processed");
             }
@@ -83,8 +84,8 @@ public final class Processing {
                 List<KafkaRecord> equal = records.getOrDefault(one, List.of());
                 int count = counts.merge(one, 1, Integer::sum);
                 if (count > Math.max(1, equal.size())) {
-                    return Optional.of((equal.isEmpty() ? one : equal.get(0)) + " was processed "
-                            + (count == 2 ? "twice" : count + " times"));
+                    return Optional.of(Clause.of("%s was processed %s", equal.isEmpty() ? one : equal.get(0).clause(),
+                            count == 2 ? Clause.of("twice") : Clause.of("%s times", count)));
                 }
             }
             return Optional.empty();
@@ -108,8 +109,8 @@ public final class Processing {
                                     .findFirst();
                     next.ifPresent(record -> latest.put(sequence(record), record));
                     if (next.isEmpty()) {
-                        return Optional.of(before + " was processed before " + equal.get(0) + "; both have the key "
-                                + before.key());
+                        return Optional.of(Clause.of("%s was processed before %s; both have the key %s",
+                                before.clause(), equal.get(0).clause(), before.key()));
                     }
                 }
             }

@@ -8,6 +8,7 @@ import dev.heddle.api.internal.ReadStates;
 import dev.heddle.api.internal.StateProperty;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.invariants.GeneralInvariants;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ final class RecordCheck {
      * @param wrong returns the text of the violation, if the property does not hold yet
      */
     static Property eventually(
-            String id, Duration within, Predicate<States> hasRecords, Function<States, Optional<String>> wrong) {
+            String id, Duration within, Predicate<States> hasRecords, Function<States, Optional<Clause>> wrong) {
         return DefinedProperty.within(within, scenario -> new OfRecords(GeneralInvariants.eventually(id,
                 () -> new FinalStateMonitor(id, scenario,
                         () -> states -> ((ReadStates) states).verdict(hasRecords.test(states), wrong.apply(states)),
@@ -60,7 +61,7 @@ final class RecordCheck {
      * @param wrong returns the text of a violation; it is called only if the processed values have changed
      */
     static Property always(String id, Function<States, ? extends Collection<?>> processed,
-            Predicate<List<?>> hasRecords, Function<List<?>, Optional<String>> wrong) {
+            Predicate<List<?>> hasRecords, Function<List<?>, Optional<Clause>> wrong) {
         return (DefinedProperty) scenario -> new OfRecords(new StateProperty(id, scenario, () -> new Predicate<>() {
             private List<?> checked = List.of();
 
@@ -68,7 +69,7 @@ final class RecordCheck {
             public boolean test(States states) {
                 List<?> done = new ArrayList<>(processed.apply(states));
                 boolean changed = !done.equals(checked);
-                Optional<String> violation = changed ? wrong.apply(done) : Optional.empty();
+                Optional<Clause> violation = changed ? wrong.apply(done) : Optional.empty();
                 checked = violation.isEmpty() ? done : checked;
                 return ((ReadStates) states).verdict(changed && hasRecords.test(done), violation);
             }

@@ -12,12 +12,15 @@ import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
 import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.ReadValue;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.run.ExecutionRecord;
@@ -27,7 +30,6 @@ import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.secret.Secrets;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
@@ -43,8 +45,8 @@ import java.util.stream.Stream;
 final class AnnotatedExecution implements StepListener {
     /** Later steps are not recorded, because their notes would not fit into memory. */
     static final int MAX_STEPS = 300_000;
-    /** The subject of the note that says that a node runs again as a new process. */
-    static final String PROCESS = "the process";
+    /** The id in the note that says that a node runs again as a new process. */
+    static final String PROCESS = "<process>";
 
     private static final int ROUTINE = 4;
 
@@ -52,12 +54,14 @@ final class AnnotatedExecution implements StepListener {
     private final Monitor monitor;
     private final List<List<Note>> notes = new ArrayList<>();
     private final List<StepId> ids = new ArrayList<>();
-    private final Map<String, String> readings = new HashMap<>();
+    private final Map<ReadValue, String> readings = new HashMap<>();
+    /** The {@linkplain ReadValue#key keys} of the values that the property reads, by the ids in their notes. */
+    private final Map<String, String> keys = new HashMap<>();
     private final Map<Event, Creation> origins = new HashMap<>();
     /** The steps of the commands that have no answer so far, by their operations. */
     private final Map<Integer, Integer> unanswered = new TreeMap<>();
     /** The steps of the deeds so far. A message to an actor that has not started is created long after its send. */
-    private final Map<String, Integer> actions = new HashMap<>();
+    private final Map<Clause, Integer> actions = new HashMap<>();
     private final BitSet ofServers = new BitSet();
     private final BitSet ofClients = new BitSet();
     private final BitSet toServices = new BitSet();
@@ -117,7 +121,7 @@ final class AnnotatedExecution implements StepListener {
             ofServers.set(size());
             own.removeIf(note -> note.kind() != Kind.LOSS);
         }
-        own.stream().filter(note -> note.kind() == Kind.ACTION).forEach(note -> actions.put(note.text(), size()));
+        own.stream().filter(note -> note.kind() == Kind.ACTION).forEach(note -> actions.put(note.clause(), size()));
         if (world.acted() >= 0) {
             own.addAll(0, changes(recorder.last().node(), world, own));
         }
@@ -129,7 +133,7 @@ final class AnnotatedExecution implements StepListener {
             Stream.of(world.cluster().failure().cause().getStackTrace())
                     .takeWhile(frame -> !frame.getClassName().equals(World.class.getName()))
                     .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getLineNumber() > 0)
-                    .limit(1).forEach(frame -> own.add(new Note(Kind.THROW, "", "",
+                    .limit(1).forEach(frame -> own.add(new Note(Kind.THROW, Clause.NONE, "",
                             new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(), ""))));
         }
         ids.add(action instanceof Pending pending ? pending.id() : null);
@@ -141,10 +145,9 @@ final class AnnotatedExecution implements StepListener {
         if (created.isInternal() && (created.isServiceExchange() || created.receiver().node().isService())) {
             toServices.set(size());
         }
-        Integer sent = actions
-                .remove("sends " + Secrets.mask(created.text()) + " to " + Sentences.name(created.receiver().name()));
-        origins.put(created.toEvent(), new Creation(sent == null ? size() : sent, creation.site(),
-                created instanceof Timer ? Long.parseLong(creation.text()) : 0, created));
+        Integer sent = actions.remove(Clause.send(created.text(), Sentences.name(created.receiver().name())));
+        origins.put(created.toEvent(),
+                new Creation(sent == null ? size() : sent, creation.site(), creation.nanos(), created));
     }
 
     /** Returns the changes of a node's fields, and of the values that the property reads. */
@@ -154,22 +157,24 @@ final class AnnotatedExecution implements StepListener {
         if (view != null && node.before() != null && node.before().up() && !node.before().shown()
                 && !node.before().fields().isEmpty()) {
             // A process shows its state some steps after its start. It has not itself undone the former state.
-            changes.add(new Note(Kind.CHANGE, "runs again as a new process", PROCESS, Note.Site.NONE));
+            changes.add(new Note(Kind.CHANGE, Clause.of("runs again as a new process"), PROCESS, Note.Site.NONE));
         } else if (view != null && node.before() != null) {
             node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
         }
-        monitor.readings(world.cluster()).forEach((name, value) -> {
-            String before = readings.put(name, value);
+        monitor.readings(world.cluster()).forEach((read, value) -> {
+            String before = readings.put(read, value);
             // A property stops reading while a node is down, so it may see the change of another node late.
-            Node holder = world.node(name.replaceFirst("^\\w+ on ", "").split("[ .]")[0]);
-            boolean own = holder == null || holder.index() == world.acted()
-                    && !node.after().fields().containsKey(name.replaceAll(".*[ .]", ""));
+            Node holder = world.node(read.node());
+            boolean own = holder == null
+                    || holder.index() == world.acted() && !node.after().fields().containsKey(read.key());
             if (own && before != null && !before.equals(value)
                     && node.fields().stream().noneMatch(field -> String.valueOf(field.after()).contains(value))) {
-                changes.add(ChangeWords.note(new NodeChange.FieldChange(name, before, value), field -> {}, others));
+                Note change = ChangeWords.note(read, before, value, others);
+                keys.put(change.about(), read.key());
+                changes.add(change);
             }
         });
-        changes.removeIf(change -> change.text().isEmpty());
+        changes.removeIf(change -> change.clause().isEmpty());
         return changes;
     }
 
@@ -258,7 +263,7 @@ final class AnnotatedExecution implements StepListener {
         while (event(first) instanceof Run run && run.resumesAt() != null && cause(first) >= 0) {
             first = cause(first);
         }
-        return event(first) instanceof Run run && run.task().equals(Task.FUTURE) ? first : -1;
+        return event(first) instanceof Run run && run.kind() == TaskKind.FUTURE ? first : -1;
     }
 
     /** Returns the words for a pool's task, with a number if its actor has several. */
@@ -294,12 +299,15 @@ final class AnnotatedExecution implements StepListener {
                 && !(event instanceof Boot || event instanceof Preempt || event instanceof Postpone);
     }
 
-    /** Returns the step of the first command without an answer that a violation names, or -1. */
+    /** Returns the step of the command that a violation is about if it has no answer, and otherwise -1. */
     int unanswered(Violation violation) {
-        return unanswered.values().stream().filter(step -> event(step) instanceof Command command
-                && violation.detail().contains(
-                        command.client() + " sent " + Secrets.withoutNumbers(Secrets.mask(command.text())) + " to "))
-                .findFirst().orElse(-1);
+        int step = unanswered.getOrDefault(violation.evidence().operation(), -1);
+        return step >= 0 && event(step) instanceof Command ? step : -1;
+    }
+
+    /** Returns the field, topic or other name by which a violation would refer to the value of a change. */
+    String key(Note change) {
+        return keys.getOrDefault(change.about(), change.about());
     }
 
     /** Returns the step in which a violation occurred. A test goes on after its failure, to clean up. */
@@ -309,6 +317,6 @@ final class AnnotatedExecution implements StepListener {
     }
 
     static boolean fails(Note note, Violation violation) {
-        return note.kind() == Kind.FAILURE && note.text().equals(violation.kind());
+        return note.kind() == Kind.FAILURE && note.value().equals(violation.kind());
     }
 }

@@ -1,14 +1,18 @@
 package dev.heddle.minimizer.explanation;
 
 import dev.heddle.harness.delivery.Deviations;
-import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.event.Arrive;
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.TaskKind;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Clause.Type;
 import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
@@ -17,7 +21,6 @@ import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.NodeState.DiskUse;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Quantity;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +40,6 @@ final class Deeds {
     static final long MOMENT_NANOS = 15_000_000;
 
     private static final int MOMENT_STEPS = 1_000;
-    private static final int MAX_LOG_LENGTH = 240;
     private static final String SETTING_TIMER = "(start|schedule|set).*";
     private static final Pattern SENDING = Pattern.compile("tell|\\$bang|forward|ask.*|\\$qmark.*");
 
@@ -86,14 +88,15 @@ final class Deeds {
                 || execution.origin(handover).external();
     }
 
-    /** Returns the deeds of a step in their order, each as a note whose text is the clause. */
+    /** Returns the deeds of a step in their order, each as a note with its final clause. */
     List<Note> of(int step) {
         List<Note> deeds = new ArrayList<>();
         String owner = execution.owner(step);
         String running = owner;
         for (Note note : execution.notes(step)) {
             if (step == end && AnnotatedExecution.fails(note, violation)) {
-                deeds.add(new Note(Kind.LOSS, "fails", "", new Note.Site(note.text().replaceFirst("[^@]*@?", ""), "")));
+                deeds.add(new Note(Kind.LOSS, Clause.of("fails"), "",
+                        new Note.Site(note.value().replaceFirst("[^@]*@?", ""), "")));
                 return deeds;
             }
             running = note.kind() == Kind.ACTOR && !(execution.event(step) instanceof Crash) ? note.about() : running;
@@ -101,16 +104,18 @@ final class Deeds {
             if (deed != null) {
                 String doer = note.kind() == Kind.CHANGE ? execution.step(step).nodeName() : running;
                 boolean nested = !doer.equals(owner) && !doer.equals(Event.nodeOf(owner)) && note.kind() != Kind.LOG
-                        && !deed.about().equals(Sentences.name(doer));
-                deeds.add(nested ? with(deed, deed.kind(), "so " + Sentences.name(doer) + " " + deed.text()) : deed);
+                        && !deed.about().equals(Sentences.name(doer)) && !deed.clause().is(Type.CONSEQUENCE);
+                deeds.add(!nested ? deed : with(deed, deed.kind(),
+                        Clause.of(Type.CONSEQUENCE, "%s %s", Sentences.name(doer), deed.clause())));
             }
         }
         StepRecord record = execution.step(step);
-        record.output().answers().stream().filter(answer -> !execution.isOfClient(step)).forEach(
-                answer -> deeds.add(plain(Kind.CHANGE, "answers " + answer.client() + " with " + answer.text())));
+        record.output().answers().stream().filter(answer -> !execution.isOfClient(step))
+                .map(answer -> Clause.of("answers %s with %s", answer.client(), answer.text()))
+                .forEach(answer -> deeds.add(plain(Kind.CHANGE, answer)));
         Stream.ofNullable(record.output().uncaught()).forEach(thrown -> deeds.add(new Note(Kind.LOSS,
-                "throws " + (step == end ? thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")
-                        : thrown.exception()),
+                Clause.of("throws %s", step != end ? thrown.exception()
+                        : thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")),
                 "", execution.placeOfThrow(step))));
         if (execution.isIntervention(step)) {
             addLosses(step, deeds);
@@ -122,12 +127,12 @@ final class Deeds {
         return deeds;
     }
 
-    private static Note plain(Kind kind, String text) {
-        return new Note(kind, text, "", Note.Site.NONE);
+    private static Note plain(Kind kind, Clause clause) {
+        return new Note(kind, clause, "", Note.Site.NONE);
     }
 
-    private static Note with(Note note, Kind kind, String text) {
-        return new Note(kind, text, note.about(), note.site());
+    private static Note with(Note note, Kind kind, Clause clause) {
+        return new Note(kind, clause, note.about(), note.site());
     }
 
     private Note deed(Note note, int step) {
@@ -136,39 +141,39 @@ final class Deeds {
             return null;
         }
         return switch (note.kind()) {
-            case LOSS -> note.about().equals(LogLine.DISK) ? with(note, Kind.LOSS, "so " + note.text()) : note;
+            case LOSS -> !note.about().equals(LogLine.DISK) ? note
+                    : with(note, Kind.LOSS, Clause.of(Type.CONSEQUENCE, "%s", note.clause()));
             case CHANGE, EVENT, ACTION -> note;
             case CREATION ->
                 execution.event(step) instanceof Command || execution.step(step).node() == null
                         || execution.owner(step).endsWith(Sentences.JOURNAL)
                                 ? null : creation(note);
             case WRITE -> !isWorthTelling(note, step) ? null
-                    : written.contains(note.about()) ? note : with(note, Kind.LOG, note.text());
+                    : written.contains(note.about()) ? note : with(note, Kind.LOG, note.clause());
             case READ -> note.about().startsWith(Note.TABLE)
                     || users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
-            case LOG -> note.about().matches("DEBUG|TRACE|STACK") || note.site().callee().equals("poll") ? null
-                    : with(note,
-                            note.about().matches("WARN|ERROR") ? Kind.EVENT : Kind.LOG,
-                            "logs \"" + logged(note.text()) + '"');
-            case WAIT -> !placed || note.text().isEmpty() && endsSoon(step) ? null
-                    : with(note, Kind.WAIT, note.text().isEmpty() ? "waits in " + note.site().callee() : note.text());
+            case LOG -> LibraryLog.isNoise(note) ? null
+                    : with(note, LibraryLog.isWarning(note) ? Kind.EVENT : Kind.LOG,
+                            Clause.of(Type.LOG, "logs \"%s\"", LibraryLog.excerpt(note)));
+            case WAIT -> !placed || note.clause().isEmpty() && endsSoon(step) ? null
+                    : note.clause().isEmpty() ? with(note, Kind.WAIT, Clause.of("waits in %s", note.site().callee()))
+                            : note;
             default -> null;
         };
     }
 
     /** Returns true for a note that a fault, a change or a send of the same step says as well. */
     private boolean isRedundant(Note note, int step) {
-        return switch (note.text().split(" ")[0]) {
-            case "stops" -> note.kind() == Kind.ACTION && note.place().isEmpty()
-                    && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
-            case "calls" -> note.place().isEmpty() && !execution.isOfClient(step);
-            case "[Consumer", "[Producer" -> note.about().equals("INFO");
-            case "No" -> note.text().startsWith("No default snapshot store");
-            case "loses" -> execution.event(step) instanceof Crash;
-            case "replies" -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
+        return switch (note.clause().type()) {
+            case STOP ->
+                note.place().isEmpty() && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
+            case CALL -> note.place().isEmpty() && !execution.isOfClient(step);
+            case DEAD_LETTER -> execution.event(step) instanceof Crash;
+            case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));
             default -> note.kind() == Kind.LOG && execution.owner(step).matches(".*/log\\d+-\\w+")
-                    && execution.event(step).line().contains("InitializeLogger");
+                    && execution.event(step).delivery() instanceof Deliver deliver
+                    && deliver.message().text().contains("InitializeLogger");
         };
     }
 
@@ -177,7 +182,13 @@ final class Deeds {
         return IntStream.range(step + 1, Math.min(execution.size(), step + MOMENT_STEPS))
                 .takeWhile(later -> execution.step(later).nanos() - execution.step(step).nanos() < MOMENT_NANOS)
                 .anyMatch(later -> execution.owner(later).equals(execution.owner(step))
-                        && execution.event(later).line().matches("\\w+ \\S+ (resume|wake-up) ?#\\d+"));
+                        && endsWait(execution.event(later)));
+    }
+
+    private static boolean endsWait(Event event) {
+        Event handled = event instanceof Arrive arrive ? arrive.handover() : event;
+        return handled instanceof Run run && run.kind() == TaskKind.RESUME
+                || handled instanceof Fire fire && fire.kind() == TimerKind.WAKE_UP;
     }
 
     /** Returns false for a write that no other step sees, or that the visible state of its actor sums up. */
@@ -188,45 +199,41 @@ final class Deeds {
                 && (users.get(write.about()).size() > 1 || !shown && uses.get(write.about()).size() > 1);
     }
 
-    /** Returns the first clauses of a log line. A stack trace is left out, as its lines depend on the JDK. */
-    private static String logged(String text) {
-        String message = text.replaceFirst("(?s)\\R(\\V*\\R)?\\tat .*", "");
-        String line = Sentences.plain(message).replaceFirst("^Cluster Node \\[\\S+\\] - ", "");
-        return Excerpt.of(line.split("(?<=.{60})\\. |(?<=.{70}), (?=all |full )|\\.$", 2)[0], MAX_LOG_LENGTH);
-    }
-
     private Note creation(Note note) {
         Message message = execution.record().messages().get(Integer.parseInt(note.about()));
         Handover created = message.delivery();
         if (created instanceof Run run && run.resumesAt() != null) {
             return run.resumesAt().equals(Deviations.AFTER_SEND) ? null
-                    : new Note(Kind.EVENT, "is preempted", "", new Note.Site(run.resumesAt(), ""));
+                    : new Note(Kind.EVENT, Clause.of("is preempted"), "", new Note.Site(run.resumesAt(), ""));
         } else if (created instanceof Deliver deliver) {
             String receiver = Sentences.name(deliver.owner());
             boolean lost = message.ended() == message.sent() && !isLocal(deliver);
             boolean passedOn = execution.origin(created).step() + 1 != message.sent();
-            return !isOwn(created) || passedOn ? null
-                    : new Note(Kind.ACTION, "sends " + Sentences.brief(deliver.message().text())
-                            + " to " + (deliver.owner().equals(deliver.message().from())
-                                    && execution.task(message.sent() - 1) < 0 ? "itself" : receiver)
-                            + (lost ? " (lost on the way)" : ""), receiver, note.site());
+            Object shown = deliver.owner().equals(deliver.message().from()) && execution.task(message.sent() - 1) < 0
+                    ? Clause.of("itself")
+                    : receiver;
+            Clause send = Clause.send(
+                    Sentences.brief(deliver.message().text()), lost ? Clause.of("%s (lost on the way)", shown) : shown);
+            return !isOwn(created) || passedOn ? null : new Note(Kind.ACTION, send, receiver, note.site());
         } else if (execution.origin(created).external()) {
             // The database's answer is created on the caller's thread, but is not the caller's deed.
-            return ((Run) created).task().startsWith("result of ") ? null
-                    : with(note, Kind.ACTION, Sentences.exchange((Run) created, true));
+            return ((Run) created).kind() == TaskKind.SQL_RESULT ? null
+                    : with(note, Kind.ACTION, Sentences.exchangeBegins((Run) created));
         } else if (note.place().isEmpty()) {
             return null;
         } else if (created instanceof Fire fire) {
             boolean fires = message.ended() > 0 && fire.equals(execution.event(message.ended() - 1));
             return fires && note.site().callee().matches(SETTING_TIMER) ? with(note, Kind.WAIT,
-                    "sets the timer " + fire.timer() + " to " + Sentences.duration(Long.parseLong(note.text()))) : null;
+                    Clause.of(Type.SET_TIMER, "sets the timer %s to %s", fire.timer(),
+                            Sentences.duration(note.nanos())))
+                    : null;
         }
-        return !isOwn(created) ? null : switch (((Run) created).task()) {
-            case Task.FUTURE -> with(note, Kind.CREATION, "starts " + execution.nameOfTask((Run) created));
-            case "start" -> with(note, Kind.CREATION, "starts " + Sentences.name(created.owner()));
-            case Deviations.RESUME -> note.site().callee().matches(SENDING + "|shutdown")
+        return !isOwn(created) ? null : switch (((Run) created).kind()) {
+            case FUTURE -> with(note, Kind.CREATION, Clause.of("starts %s", execution.nameOfTask((Run) created)));
+            case START -> with(note, Kind.CREATION, Clause.of("starts %s", Sentences.name(created.owner())));
+            case RESUME -> note.site().callee().matches(SENDING + "|shutdown")
                     || Sentences.isMachinery(created) ? null
-                            : with(note, Kind.CREATION, "wakes " + Sentences.name(created.owner()));
+                            : with(note, Kind.CREATION, Clause.of("wakes %s", Sentences.name(created.owner())));
             default -> null;
         };
     }
@@ -237,10 +244,11 @@ final class Deeds {
 
     private static void addDiskUse(DiskUse before, DiskUse after, List<Note> deeds) {
         if (after.written() > before.written()) {
-            deeds.add(plain(Kind.ACTION, "writes " + Quantity.of(after.written() - before.written(), "record")
-                    + (after.synced() == after.written() ? " with a sync" : " without a sync")));
+            deeds.add(plain(Kind.ACTION, Clause.of(
+                    after.synced() == after.written() ? "writes %s with a sync" : "writes %s without a sync",
+                    records(after.written() - before.written()))));
         } else if (after.synced() > before.synced()) {
-            deeds.add(plain(Kind.ACTION, "syncs " + Quantity.of(after.synced() - before.synced(), "record")));
+            deeds.add(plain(Kind.ACTION, Clause.of("syncs %s", records(after.synced() - before.synced()))));
         }
     }
 
@@ -248,17 +256,29 @@ final class Deeds {
     private void addLosses(int step, List<Note> deeds) {
         ended.getOrDefault(step, List.of()).stream().map(Message::delivery)
                 .filter(lost -> isOwn(lost) && !lost.equals(execution.event(step).delivery()))
-                .map(lost -> lost instanceof Deliver deliver ? deliver.message().words(Sentences::brief)
-                        : lost instanceof Fire fire && isForgotten(fire, step) ? "the timer " + fire.timer()
-                                : execution.origin(lost).external() ? '"' + ((Run) lost).task() + '"' : null)
-                .filter(Objects::nonNull).limit(2)
-                .forEach(lost -> deeds.add(plain(Kind.EVENT, "so " + lost + " is lost")));
+                .map(lost -> loss(lost, step)).filter(Objects::nonNull).limit(2)
+                .forEach(loss -> deeds.add(plain(Kind.EVENT, loss)));
         NodeChange node = execution.step(step).node();
         int records = node == null || node.before() == null || node.after().up() ? 0
                 : node.before().disk().written() - node.after().disk().written();
         if (records > 0) {
-            deeds.add(plain(Kind.LOSS, "loses " + Quantity.of(records, "record") + " that it had not synced"));
+            deeds.add(plain(Kind.LOSS, Clause.of("loses %s that it had not synced", records(records))));
         }
+    }
+
+    /** Returns the loss of a message, timer or task in a step, or null if it is not worth telling. */
+    private Clause loss(Handover lost, int step) {
+        if (lost instanceof Deliver deliver) {
+            return Clause.of(Type.CONSEQUENCE, "%s is lost", deliver.message().words(Sentences::brief));
+        } else if (lost instanceof Fire fire && isForgotten(fire, step)) {
+            return Clause.of(Type.CONSEQUENCE, "the timer %s is lost", fire.timer());
+        }
+        return execution.origin(lost).external() ? Clause.of(Type.CONSEQUENCE, "\"%s\" is lost", ((Run) lost).task())
+                : null;
+    }
+
+    private static Clause records(int count) {
+        return Clause.of(Quantity.of(count, "record"));
     }
 
     /** Returns true if the owner of a timer runs after a crash, but sets no timer any more. */

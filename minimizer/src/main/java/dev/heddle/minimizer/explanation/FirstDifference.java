@@ -2,6 +2,7 @@ package dev.heddle.minimizer.explanation;
 
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.StepRecord;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The first step that differs between runs of a schedule with and without a seeded bug.
@@ -43,12 +45,13 @@ public record FirstDifference(
             if (!wrong.execution().event(own.get(i)).equals(step.event())) {
                 return null;
             }
-            List<String> sent = sends(wrong.execution(), own.get(i));
-            List<String> due = sends(right.execution(), others.get(i));
-            boolean alike = texts(effects(with, ignored)).equals(texts(effects(without, ignored)));
+            List<Clause> sent = sends(wrong.execution(), own.get(i));
+            List<Clause> due = sends(right.execution(), others.get(i));
+            boolean alike = clauses(effects(with, ignored)).equals(clauses(effects(without, ignored)));
             if (!alike || !sent.equals(due)) {
                 return new FirstDifference(own.get(i) + 1, bugs,
-                        words(alike ? sent : shown(with)), words(alike ? due : shown(without)),
+                        words(alike ? sent.stream().map(Clause::words) : shown(with)),
+                        words(alike ? due.stream().map(Clause::words) : shown(without)),
                         step.node() == null ? Map.of() : step.node().after().visibleFields());
             }
         }
@@ -71,10 +74,10 @@ public record FirstDifference(
     }
 
     /** Returns the application's messages of a step with all their contents. */
-    private static List<String> sends(AnnotatedExecution execution, int step) {
+    private static List<Clause> sends(AnnotatedExecution execution, int step) {
         return execution.step(step).output().sent().stream().filter(sent -> sent instanceof Deliver
                 && !execution.origin(sent).created().isInternal() && !execution.origin(sent).protocol())
-                .map(sent -> "sends " + ((Deliver) sent).message().text() + " to " + sent.owner()).toList();
+                .map(sent -> Clause.send(((Deliver) sent).message().text(), sent.owner())).toList();
     }
 
     private static List<Note> effects(Sentences.Sentence sentence, Set<String> ignored) {
@@ -83,16 +86,16 @@ public record FirstDifference(
                 .toList();
     }
 
-    private static List<String> shown(Sentences.Sentence sentence) {
-        return texts(Sentences.kept(effects(sentence, Set.of())));
+    private static Stream<String> shown(Sentences.Sentence sentence) {
+        return Sentences.kept(effects(sentence, Set.of())).stream().map(Sentences::words);
     }
 
-    private static List<String> texts(List<Note> notes) {
-        return notes.stream().map(Note::text).toList();
+    private static List<Clause> clauses(List<Note> notes) {
+        return notes.stream().map(Note::clause).toList();
     }
 
-    private static String words(List<String> effects) {
-        return effects.isEmpty() ? "has no such effect" : Sentences.plain(String.join(", ", effects));
+    private static String words(Stream<String> effects) {
+        return effects.reduce((some, next) -> some + ", " + next).map(Sentences::plain).orElse("has no such effect");
     }
 
     String words() {

@@ -105,8 +105,9 @@ public final class Narrator {
             ending.add("The unanswered command is last seen in step " + (last + 1) + ".");
         }
         relevance.addWriters(violation);
-        relevance.addMentions(violation);
-        pass.filter(found -> end.liveness()).ifPresent(found -> relevance.addSubstitutes(violation, found.passing()));
+        relevance.addMentions(violation.evidence());
+        pass.filter(found -> end.liveness())
+                .ifPresent(found -> relevance.addSubstitutes(violation.evidence(), found.passing()));
         relevance.addLandmarks(pass.map(found -> texts(found.passing())).orElse(Set.of()));
 
         Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
@@ -117,7 +118,8 @@ public final class Narrator {
         Set<Integer> told = relevance.choose(Story.MAX_LINES - 1 - ending.size());
         return new Story(violation.headline(),
                 tellable(failing).mapToObj(step -> failing.line(step, told.contains(step))).toList(),
-                pass.map(found -> counterparts(found.passing(), told)).orElse(List.of()), ending, difference);
+                pass.map(found -> counterparts(found.passing(), told)).orElse(List.of()),
+                new Story.Conclusion(ending, pass.isPresent(), difference));
     }
 
     /** Returns the stacks of the threads of a deadlock. The violation itself names only their innermost frames. */
@@ -149,19 +151,19 @@ public final class Narrator {
     private Optional<String> decisiveSetting(Set<Integer> told) {
         Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())
                 .filter(nanos -> nanos > 0).map(Sentences::duration).collect(Collectors.toSet());
-        String words = told.stream().map(step -> failing.of(step).text().toLowerCase(Locale.ROOT))
-                .collect(Collectors.joining(" "));
+        String values =
+                told.stream().flatMap(failing::values).collect(Collectors.joining(" ")).toLowerCase(Locale.ROOT);
         ToLongFunction<Note> mentions = setting -> Stream.of(setting.about().split("[.-]")).skip(1)
-                .filter(word -> word.length() > 3 && words.contains(word)).count();
+                .filter(word -> word.length() > 3 && values.contains(word)).count();
         Set<String> paths = new HashSet<>();
         Reruns reruns = reruns(replays);
         return IntStream.range(0, execution.size()).mapToObj(execution::notes).flatMap(List::stream)
                 .filter(note -> note.kind() == Kind.SETTING || note.kind() == Kind.DEFAULT_SETTING
-                        && delays.contains(Sentences.duration(Long.parseLong(note.text())))
+                        && delays.contains(Sentences.duration(note.nanos()))
                         && mentions.applyAsLong(note) > 1)
-                .filter(setting -> Long.parseLong(setting.text()) <= MAX_SETTING_NANOS && paths.add(setting.about()))
+                .filter(setting -> setting.nanos() <= MAX_SETTING_NANOS && paths.add(setting.about()))
                 .sorted(Comparator.comparingLong(mentions).reversed()).limit(MAX_SETTINGS).map(setting -> {
-                    long nanos = Long.parseLong(setting.text());
+                    long nanos = setting.nanos();
                     long longer = nanos * StepNotes.PROLONGATION;
                     return !reruns.pass(schedule.events(), setting.about(), end.liveness() ? 0 : longer) ? null
                             : "The setting " + setting.about() + " = " + Form.seconds(nanos) + " matters: with "

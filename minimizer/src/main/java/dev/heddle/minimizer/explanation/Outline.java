@@ -6,6 +6,7 @@ import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecord.Message;
 import dev.heddle.harness.run.StepRecord;
@@ -49,7 +50,7 @@ public final class Outline {
         for (Message message : execution.messages()) {
             messages.put(message.delivery(), message);
             if (message.internal() && (message.delivery() instanceof Deliver
-                    || message.delivery() instanceof Run run && run.task().equals("start"))) {
+                    || message.delivery() instanceof Run run && run.kind() == TaskKind.START)) {
                 libraryActors.add(message.delivery().owner());
             }
         }

@@ -5,7 +5,9 @@ import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Run;
 import dev.heddle.harness.fault.Command;
 import dev.heddle.harness.fault.Crash;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.schedule.Event;
@@ -49,8 +51,9 @@ final class Relevance {
     private static final double IMPORTANT = 4;
     private static final int FEW_CHANGES = 3;
     private static final double THRESHOLD = 0.12;
-    private static final Pattern ARGUMENT = Pattern.compile("\\(\"([^\"]{3,})\"\\)");
-    private static final Pattern QUOTED = Pattern.compile("(?<!\\S)\"(.+?)\" (\\(|was )");
+    private static final int MAX_SUBJECTS = 2;
+    /** The length below which a key would occur in too many values by chance. */
+    private static final int MIN_KEY_LENGTH = 3;
 
     private final Sentences sentences;
     private final AnnotatedExecution execution;
@@ -92,8 +95,8 @@ final class Relevance {
                 raise(step, sentences.of(step).weight());
             } else if (actors.contains(execution.owner(step))) {
                 String kind = EventShape.kind(((Command) execution.event(command)).text());
-                caused.set(step, execution.notes(step).stream()
-                        .anyMatch(note -> note.kind() == Kind.LOSS && note.text().contains(" " + kind)));
+                caused.set(step, execution.notes(step).stream().anyMatch(note -> note.kind() == Kind.LOSS
+                        && shows(note.clause(), value -> (" " + value).contains(" " + kind))));
                 raise(step, OF_PREDECESSOR * sentences.of(step).weight());
             }
         }
@@ -149,8 +152,9 @@ final class Relevance {
                     .toList()) {
                 boolean last = changed.add(node + change.about());
                 boolean guilty = violation.nodes().contains(node);
-                boolean named = violation.detail().contains(change.about().replaceAll(".* ", ""));
-                boolean quoted = violation.detail().contains(change.text().replaceFirst("^\\w+", ""));
+                boolean named = change.about().isEmpty() || violation.evidence().mentions(execution.key(change));
+                boolean quoted = !change.clause().values().isEmpty()
+                        && change.clause().values().equals(violation.evidence().values());
                 boolean rare = counts.getOrDefault(change.about(), Long.MAX_VALUE) <= FEW_CHANGES;
                 raise(step, last && (named || guilty) ? OF_WRITER : 0);
                 raise(step, change.about().equals(AnnotatedExecution.PROCESS) ? 1 : 0);
@@ -161,49 +165,49 @@ final class Relevance {
         }
     }
 
-    /** Adds the steps that handle the subject of a violation such as {@code "o7" was never published}. */
-    void addMentions(Violation violation) {
+    /** Adds the steps that handle a subject of a violation, such as a record that was never published. */
+    void addMentions(Evidence evidence) {
         for (int step = 0; step < relevance.length; step++) {
             boolean stores = sentences.of(step).deeds().stream().filter(deed -> deed.kind() == Kind.WRITE)
-                    .flatMap(deed -> ARGUMENT.matcher(deed.text()).results())
-                    .anyMatch(argument -> violation.detail().contains(argument.group(1)));
+                    .flatMap(deed -> deed.clause().subjects().stream())
+                    .anyMatch(key -> key.length() >= MIN_KEY_LENGTH && evidence.mentions(key));
             raise(step, stores ? NOVEL : 0);
         }
-        subjects(violation).forEach(names -> {
+        subjects(evidence).forEach(names -> {
             for (int step = 0; step < relevance.length; step++) {
-                raise(step, sentences.of(step).weight() > 0 && names.test(sentences.of(step).text()) ? NOVEL : 0);
+                raise(step, sentences.of(step).weight() > 0 && sentences.values(step).anyMatch(names) ? NOVEL : 0);
                 for (Note deed : sentences.of(step).deeds()) {
-                    raise(step, deed.kind().compareTo(Kind.EVENT) <= 0 && names.test(deed.text()) ? IMPORTANT : 0);
+                    raise(step, deed.kind().compareTo(Kind.EVENT) <= 0 && shows(deed.clause(), names) ? IMPORTANT : 0);
                 }
             }
         });
     }
 
-    /** Returns a test for the texts that name each subject of a violation. */
-    private static Stream<Predicate<String>> subjects(Violation violation) {
-        return QUOTED.matcher(violation.detail()).results().limit(2)
-                .map(quoted -> Pattern.compile("(?<!\\w)" + Pattern.quote(quoted.group(1)) + "(?!\\w)").asPredicate());
+    /** Returns a test for the values that contain each subject of a violation. */
+    private static Stream<Predicate<String>> subjects(Evidence evidence) {
+        return evidence.subjects().stream().limit(MAX_SUBJECTS)
+                .map(subject -> Pattern.compile("(?<!\\w)" + Pattern.quote(subject) + "(?!\\w)").asPredicate());
+    }
+
+    private static boolean shows(Clause clause, Predicate<String> value) {
+        return clause.values().stream().anyMatch(value);
     }
 
     /** Adds the steps that handle another value where a passing execution handles the subject of the violation. */
-    void addSubstitutes(Violation violation, Sentences passing) {
-        Set<String> usual = IntStream.range(0, passing.execution().size()).mapToObj(passing::of)
+    void addSubstitutes(Evidence evidence, Sentences passing) {
+        Set<Clause> usual = IntStream.range(0, passing.execution().size()).mapToObj(passing::of)
                 .flatMap(Relevance::events).collect(Collectors.toSet());
-        Set<String> verbs = subjects(violation).flatMap(names -> usual.stream().filter(names)).map(Relevance::verb)
-                .collect(Collectors.toCollection(HashSet::new));
+        Set<String> templates = subjects(evidence).flatMap(names -> usual.stream().filter(event -> shows(event, names)))
+                .map(Clause::template).collect(Collectors.toCollection(HashSet::new));
         for (int step = 0; step < relevance.length; step++) {
-            for (String event : events(sentences.of(step)).toList()) {
-                raise(step, !usual.contains(event) && verbs.remove(verb(event)) ? IMPORTANT : 0);
+            for (Clause event : events(sentences.of(step)).toList()) {
+                raise(step, !usual.contains(event) && templates.remove(event.template()) ? IMPORTANT : 0);
             }
         }
     }
 
-    private static Stream<String> events(Sentences.Sentence sentence) {
-        return sentence.deeds().stream().filter(deed -> deed.kind() == Kind.EVENT).map(Note::text);
-    }
-
-    private static String verb(String clause) {
-        return clause.split(" ", 2)[0];
+    private static Stream<Clause> events(Sentences.Sentence sentence) {
+        return sentence.deeds().stream().filter(deed -> deed.kind() == Kind.EVENT).map(Note::clause);
     }
 
     /** Adds a node's last write to a database before each crash or failed call, which shows how far it had come. */
@@ -225,7 +229,7 @@ final class Relevance {
         for (int step = 0; step < relevance.length; step++) {
             Sentences.Sentence sentence = sentences.of(step);
             raise(step, !sentence.place().isEmpty() && stashing.remove(sentence.actor()) ? NOVEL : 0);
-            if (sentence.deeds().stream().anyMatch(deed -> deed.text().startsWith("stashes "))) {
+            if (sentence.deeds().stream().anyMatch(deed -> deed.clause().is(Clause.Type.STASH))) {
                 stashing.add(sentence.actor());
             }
         }

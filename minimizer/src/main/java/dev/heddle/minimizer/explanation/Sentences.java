@@ -6,9 +6,14 @@ import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.TaskKind;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.fault.Boot;
 import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.fault.HandoverFault;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Clause.Type;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.schedule.Event;
@@ -18,8 +23,10 @@ import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +34,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,6 +53,10 @@ public final class Sentences {
 
     /** The time within which a node's changes of one value make one sentence. */
     private static final long BURST_NANOS = 100_000_000;
+    private static final Set<Type> SENDS = EnumSet.of(Type.SEND, Type.SERVICE_REQUEST, Type.SQL_REQUEST);
+    /** The timers that only drive threads and the network. */
+    private static final Set<TimerKind> ROUTINE_TIMERS = EnumSet.of(
+            TimerKind.WAKE_UP, TimerKind.MAIN, TimerKind.TCP_BYTES, TimerKind.TCP_RETRANSMISSION, TimerKind.DNS);
     private static final int POLLING_VISITS = 200;
     private static final int MAX_DEEDS = 4;
     private static final int MAX_RECEIVED_LENGTH = 300;
@@ -62,6 +74,8 @@ public final class Sentences {
     private final List<Sentence> all = new ArrayList<>();
     /** The number of steps at each place. A rare place says more about a step than a frequent one. */
     private final Map<String, Long> visits;
+    /** The steps whose sentences name the message, timer, task or command that they handle. */
+    private final BitSet namesOccasion = new BitSet();
     /** The last step of each node that did nothing but change a value in a library. */
     private final Map<List<String>, Integer> bursts = new HashMap<>();
 
@@ -89,6 +103,26 @@ public final class Sentences {
         return all.get(step);
     }
 
+    /** Returns the application's names and values that a step's sentence shows. */
+    Stream<String> values(int step) {
+        Event event = execution.event(step);
+        Stream<String> ofOccasion = !namesOccasion.get(step) ? Stream.empty()
+                : event instanceof Command command ? Stream.of(command.text()) : values(EventShape.handover(event));
+        return Stream.of(Stream.of(of(step).actor), ofOccasion,
+                kept(of(step).deeds).stream().flatMap(deed -> deed.clause().values().stream()))
+                .flatMap(Function.identity()).map(Sentences::plain);
+    }
+
+    private Stream<String> values(Handover handover) {
+        if (handover instanceof Deliver deliver) {
+            return Stream.of(Excerpt.of(plain(deliver.message().text()), MAX_RECEIVED_LENGTH),
+                    name(deliver.message().from()));
+        } else if (handover instanceof Fire fire) {
+            return Stream.of(fire.kind() == TimerKind.WAKE_UP ? execution.origin(fire).site().callee() : fire.timer());
+        }
+        return handover instanceof Run run && execution.origin(run).external() ? Stream.of(run.task()) : Stream.empty();
+    }
+
     Story.Line line(int step, boolean told) {
         long nanos = execution.step(step).nanos();
         String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
@@ -113,15 +147,17 @@ public final class Sentences {
         }
         String opening = handover == null ? happening(event) : ofNode ? "" : occasion(handover, actor);
         if (handover instanceof Run run && execution.has(step, Kind.FAILED_CALL)) {
-            opening = '"' + run.task().replace("callback of ", "") + "\" fails on its way";
+            opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
+                    + "\" fails on its way";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
             opening = '"' + lost.message().text() + "\" is lost on its way from " + name(lost.message().from());
         }
+        namesOccasion.set(step, !opening.isEmpty());
         List<Note> kept = kept(done);
         String place = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::place)
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
                         ? execution.origin(handover).site().place() : rarest);
-        String text = plain(join(actor, opening, kept.stream().map(deed -> clause(deed, place)).toList()));
+        String text = plain(join(actor, opening, kept, place));
         return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,
                 place,
                 weight(step, done, !rarest.isEmpty()), done);
@@ -178,13 +214,12 @@ public final class Sentences {
             return own ? OWN : unusual || runsApplication || !done.isEmpty() ? MINOR : SILENT;
         } else if (event instanceof Fire fire) {
             boolean placed = runsApplication || !origin.site().callee().matches("|create|apply");
-            boolean routine =
-                    execution.isRoutine(fire) || isMachinery(fire) || fire.timer().matches("wake-up|main|tcp-.*|dns");
+            boolean routine = execution.isRoutine(fire) || isMachinery(fire) || ROUTINE_TIMERS.contains(fire.kind());
             return own && (placed || execution.step(step).chosen()) ? OWN : routine && done.isEmpty() ? SILENT : MINOR;
         } else if (event instanceof Run run) {
             boolean resumesAtLine = run.resumesAt() != null && run.resumesAt().contains(":");
-            return origin.external() || resumesAtLine || runsApplication && !run.task().equals("start") ? OWN
-                    : !done.isEmpty() || runsApplication ? MINOR : own && run.task().equals("start") ? FAINT : SILENT;
+            return origin.external() || resumesAtLine || runsApplication && run.kind() != TaskKind.START ? OWN
+                    : !done.isEmpty() || runsApplication ? MINOR : own && run.kind() == TaskKind.START ? FAINT : SILENT;
         }
         return event instanceof Arrive && own && execution.step(step).chosen() ? OWN : SILENT;
     }
@@ -192,8 +227,8 @@ public final class Sentences {
     /** Returns true if a step only sends or delivers a statement or its result. The step that runs it says more. */
     private boolean onlyCarriesSql(int step, List<Note> done) {
         return execution.event(step) instanceof Run run && !execution.has(step, Kind.FAILED_CALL)
-                && done.stream().allMatch(deed -> deed.text().startsWith("sends \"sql "))
-                && (!done.isEmpty() || run.task().matches("(sql|result of) .*"));
+                && done.stream().allMatch(deed -> deed.clause().is(Type.SQL_REQUEST))
+                && (!done.isEmpty() || run.kind() == TaskKind.SQL || run.kind() == TaskKind.SQL_RESULT);
     }
 
     /** Returns true if a step only goes on waiting in a loop that runs all the time. */
@@ -205,20 +240,18 @@ public final class Sentences {
     /** Returns the deeds that fit into a sentence: the most important kinds, and of these the last. */
     static List<Note> kept(List<Note> done) {
         List<Note> kept = new ArrayList<>();
-        Set<String> seen = new HashSet<>();
+        Set<Clause> seen = new HashSet<>();
         // Of the log, one warning or else one line is enough.
         Note logged = done.stream().filter(Sentences::isLog).min(Comparator.comparing(Note::kind)).orElse(null);
         for (Note deed : done) {
-            boolean mayRepeat = deed.kind() == Kind.CHANGE || deed.text().startsWith("sends ");
-            if (isLog(deed) && deed != logged || !seen.add(deed.text()) && !mayRepeat) {
+            boolean mayRepeat = deed.kind() == Kind.CHANGE || SENDS.contains(deed.clause().type());
+            if (isLog(deed) && deed != logged || !seen.add(deed.clause()) && !mayRepeat) {
                 continue;
             }
             Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
-            String verb = deed.text().replaceFirst("(?s)^(sends .* to |changes |sees ).*", "$1");
-            if (last != null && verb.endsWith(" ") && last.text().startsWith(verb)
-                    && last.text().length() < 2 * MAX_SENT_LENGTH) {
-                kept.set(kept.size() - 1, new Note(last.kind(),
-                        last.text() + ", " + deed.text().substring(verb.length()), "", last.site()));
+            Clause merged = last == null ? null : last.clause().mergedWith(deed.clause());
+            if (merged != null && last.clause().words().length() < 2 * MAX_SENT_LENGTH) {
+                kept.set(kept.size() - 1, new Note(last.kind(), merged, "", last.site()));
             } else {
                 kept.add(deed);
             }
@@ -234,33 +267,39 @@ public final class Sentences {
     }
 
     private static boolean isLog(Note deed) {
-        return deed.text().startsWith("logs ");
+        return deed.clause().is(Type.LOG);
     }
 
-    /** Returns a deed with its line. A send in another file than the sentence's is probably in a helper. */
-    private static String clause(Note deed, String place) {
+    /** Returns the line of a deed if the sentence does not show it. A send in another file is probably in a helper. */
+    private static String location(Note deed, String place) {
         String file = file(place);
-        boolean plain = deed.place().isEmpty() || deed.place().equals(place)
-                || !deed.place().startsWith(file) && deed.text().matches("(?s)(sends|sets the timer) .*");
-        return deed.text() + (plain ? "" : " (" + deed.place().replace(file, file.isEmpty() ? "" : "line ") + ")");
+        boolean mayBeInHelper = SENDS.contains(deed.clause().type()) || deed.clause().is(Type.SET_TIMER);
+        return deed.place().isEmpty() || deed.place().equals(place) || !deed.place().startsWith(file) && mayBeInHelper
+                ? ""
+                : " (" + deed.place().replace(file, file.isEmpty() ? "" : "line ") + ")";
     }
 
-    private static String join(String actor, String opening, List<String> clauses) {
-        if (clauses.isEmpty()) {
+    /** Returns the words for a deed that follows another clause. */
+    static String words(Note deed) {
+        return (deed.clause().is(Type.CONSEQUENCE) ? "so " : "") + deed.clause().words();
+    }
+
+    private static String join(String actor, String opening, List<Note> kept, String place) {
+        if (kept.isEmpty()) {
             return opening.isEmpty() ? actor + " runs" : opening;
         }
-        List<String> parts = new ArrayList<>(clauses);
-        for (int i = 0; i < parts.size(); i++) {
-            // A clause that begins with "so" has its own subject.
-            boolean otherSubject = i == 0 ? !opening.startsWith(actor + " ") : clauses.get(i - 1).startsWith("so ");
-            if (otherSubject && !clauses.get(i).startsWith("so ")) {
-                parts.set(i, actor + " " + clauses.get(i));
-            }
+        StringBuilder text = new StringBuilder(opening);
+        boolean actorIsNamed = opening.startsWith(actor + " ");
+        for (int i = 0; i < kept.size(); i++) {
+            Note deed = kept.get(i);
+            boolean consequence = deed.clause().is(Type.CONSEQUENCE);
+            boolean first = text.isEmpty();
+            text.append(first ? "" : i < kept.size() - 1 || consequence ? ", " : ", and ")
+                    .append(consequence || actorIsNamed ? "" : actor + " ")
+                    .append(first ? deed.clause().words() : words(deed)).append(location(deed, place));
+            actorIsNamed = !consequence;
         }
-        parts.set(0, opening.isEmpty() ? parts.get(0).replaceFirst("^so ", "") : parts.get(0));
-        parts.addAll(0, opening.isEmpty() ? List.of() : List.of(opening));
-        String last = parts.remove(parts.size() - 1);
-        return parts.isEmpty() ? last : String.join(", ", parts) + (last.startsWith("so ") ? ", " : ", and ") + last;
+        return text.toString();
     }
 
     /** Returns the words for a command, a fault or another event that no actor handles. */
@@ -271,8 +310,9 @@ public final class Sentences {
             return Optional.of(occasion(handover, name(handover.owner()))).filter(words -> !words.isEmpty())
                     .orElse(name(handover.owner()) + " runs");
         }
-        String words = event.words(Excerpt::ofValue);
-        return event.delivery() instanceof Run run ? words.replace(run.words(Excerpt::ofValue), happening(run)) : words;
+        return event instanceof HandoverFault fault && fault.during() instanceof Run run
+                ? fault.wordsDuring(happening(run))
+                : event.words(Excerpt::ofValue);
     }
 
     /** Returns the words for the reason why an actor runs, or an empty text if its deeds say enough. */
@@ -290,40 +330,49 @@ public final class Sentences {
                     + (from.equals(actor) ? "" : " from " + from);
         } else if (handover instanceof Fire fire) {
             String delay = duration(origin.delayNanos());
-            return switch (fire.timer()) {
-                case "main", "time-limit" -> "";
-                case "wake-up" ->
+            return switch (fire.kind()) {
+                case MAIN, TIME_LIMIT -> "";
+                case WAKE_UP ->
                     origin.delayNanos() < Deeds.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
                             ? "" : actor + " has waited for " + delay
                                     + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
-                case "AskTimeout" -> "an ask of " + actor + " times out after " + delay;
-                case "ReceiveTimeout" -> actor + " gets its receive timeout of " + delay;
+                case ASK_TIMEOUT -> "an ask of " + actor + " times out after " + delay;
+                case RECEIVE_TIMEOUT -> actor + " gets its receive timeout of " + delay;
                 default ->
                     actor + (fire.timer().contains("$$") ? " gets a timer" : " gets its timer " + brief(fire.timer()))
                             + " after " + delay;
             };
         }
         Run run = (Run) handover;
-        return origin.external() ? exchange(run, false) : switch (run.task()) {
-            case "start", "restart" -> actor + " " + run.task() + "s";
-            case "death-watch" -> actor + " learns that a child or a watched actor has stopped";
-            case "supervision" -> actor + " learns that a child has failed";
-            default ->
-                run.resumesAt() == null || run.resumesAt().equals(Deviations.AFTER_SEND) ? "" : actor + " goes on";
+        return origin.external() ? exchangeEnds(run) : switch (run.kind()) {
+            case START -> actor + " starts";
+            case RESTART -> actor + " restarts";
+            case DEATH_WATCH -> actor + " learns that a child or a watched actor has stopped";
+            case SUPERVISION -> actor + " learns that a child has failed";
+            case RESUME_AT -> run.resumesAt().equals(Deviations.AFTER_SEND) ? "" : actor + " goes on";
+            default -> "";
         };
     }
 
-    /** Returns the words for the beginning or the end of an exchange with a journal, a database or a service. */
-    static String exchange(Run run, boolean begins) {
-        String text = Excerpt.ofValue(run.task());
+    /** Returns the deed that begins an exchange with a journal, a database or a service. */
+    static Clause exchangeBegins(Run run) {
+        String label = Excerpt.ofValue(run.task());
         if (run.owner().endsWith(JOURNAL)) {
-            return begins ? "begins to " + text : text.startsWith("persist ")
-                    ? name(run.owner()) + text.replaceFirst("persist", " stores")
-                    : "the request to " + text + " arrives";
-        } else if (text.startsWith("callback of ")) {
-            return text.replace("callback of ", begins ? "calls " : name(run.owner()) + " gets the result of ");
+            return Clause.of("begins to %s", label);
         }
-        return begins ? "sends \"" + text + '"' : '"' + text + "\" arrives";
+        return run.kind() == TaskKind.CALLBACK ? Clause.of("calls %s", run.kind().subject(label))
+                : Clause.of(run.kind() == TaskKind.SQL ? Type.SQL_REQUEST : Type.SERVICE_REQUEST, "sends \"%s\"",
+                        label);
+    }
+
+    private static String exchangeEnds(Run run) {
+        String label = Excerpt.ofValue(run.task());
+        if (run.owner().endsWith(JOURNAL)) {
+            return run.kind() == TaskKind.PERSIST ? name(run.owner()) + " stores " + run.kind().subject(label)
+                    : "the request to " + label + " arrives";
+        }
+        return run.kind() == TaskKind.CALLBACK ? name(run.owner()) + " gets the result of " + run.kind().subject(label)
+                : '"' + label + "\" arrives";
     }
 
     /** Returns the name that stories have for an actor or thread of a schedule. */

@@ -2,6 +2,7 @@ package dev.heddle.minimizer.explanation;
 
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -11,14 +12,11 @@ import java.util.stream.Stream;
  *     a few
  * @param passing the steps of the nearest passing execution that correspond to the told ones, or differ from them;
  *     empty if none was found
- * @param ending the sentences after the steps. The last one says how the execution passes, or that this is unknown.
- * @param difference the first step that differs without the seeded bugs, or null
  */
-public record Story(
-        String headline, List<Line> failing, List<Line> passing, List<String> ending, FirstDifference difference) {
+public record Story(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
     public static final int MAX_LINES = 15;
     /** The story of an execution that needs none. */
-    public static final Story NONE = new Story("", List.of(), List.of(), List.of(), null);
+    public static final Story NONE = new Story("", List.of(), List.of(), Conclusion.of());
 
     private static final int PLACE_COLUMN = 100;
 
@@ -32,10 +30,37 @@ public record Story(
      */
     public record Line(int step, String time, String actor, String text, String place, boolean told) {}
 
+    /**
+     * The findings that follow the steps.
+     *
+     * @param sentences the findings in words. The last one says how the execution passes, or that this is unknown.
+     * @param passes true if a passing execution was found
+     * @param difference the first step that differs without the seeded bugs, or null
+     */
+    public record Conclusion(List<String> sentences, boolean passes, FirstDifference difference) {
+        /** Returns a conclusion without a passing execution or a difference. */
+        public static Conclusion of(String... sentences) {
+            return new Conclusion(List.of(sentences), false, null);
+        }
+    }
+
     /** Returns a story that only says why there is none. */
     public static Story untold(Violation violation, String reason) {
         return new Story(violation.headline(), List.of(), List.of(),
-                List.of("No explanation was found: " + reason + "."), null);
+                Conclusion.of("No explanation was found: " + reason + "."));
+    }
+
+    /** Returns the sentence that says under which condition the execution passes, if there is one. */
+    public Optional<String> passCondition() {
+        return conclusion.passes ? Optional.of(ending().get(ending().size() - 1)) : Optional.empty();
+    }
+
+    public List<String> ending() {
+        return conclusion.sentences;
+    }
+
+    public FirstDifference difference() {
+        return conclusion.difference;
     }
 
     public List<Line> told() {
@@ -57,7 +82,7 @@ public record Story(
             String text = aligned(line.step + ". ", last.step + ". ")
                     + (last.time.matches("|0\\.000s") ? "" : aligned(line.time, last.time) + "  ") + line.text;
             return (text + " ".repeat(Math.max(2, PLACE_COLUMN - text.length())) + line.place).stripTrailing();
-        }), ending.stream()).toList();
+        }), ending().stream()).toList();
     }
 
     private static String aligned(String text, String longest) {

@@ -11,6 +11,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.world.TargetSystem;
@@ -78,9 +79,9 @@ public record Relay(List<String> nodes, long limit, int factor, String unit) imp
             } else if (text.startsWith("ask")) {
                 world.port().respond(new Response(to(), from(), Response.NO_OPERATION, "sum of " + factor));
             } else if (text.startsWith("publish")) {
-                world.log().notes().add(Note.Kind.EVENT, "produces " + ((long[]) node.handle())[0], "");
+                world.log().notes().add(Note.Kind.EVENT, Clause.of("produces %s", ((long[]) node.handle())[0]), "");
             } else if (text.startsWith("version")) {
-                world.log().notes().add(Note.Kind.EVENT, "starts version " + factor, Note.VERSION);
+                world.log().notes().add(Note.Kind.EVENT, Clause.of("starts version %s", factor), Note.VERSION);
             } else if (text.startsWith("later")) {
                 world.port().arm(new Late(to(), this));
             } else if (text.startsWith("wait")) {

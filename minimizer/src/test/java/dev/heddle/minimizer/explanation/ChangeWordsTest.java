@@ -18,6 +18,7 @@ class ChangeWordsTest {
             [n1 Up, n2 Up] | [n1 Up, n2 Leaving] | replaces n2 Up by n2 Leaving in x
             """)
     void namesOnlyWhatDiffers(String before, String after, String words) {
-        assertEquals(words, ChangeWords.note(new FieldChange("x", before, after), field -> {}, List.of()).text());
+        assertEquals(words,
+                ChangeWords.note(new FieldChange("x", before, after), field -> {}, List.of()).clause().words());
     }
 }

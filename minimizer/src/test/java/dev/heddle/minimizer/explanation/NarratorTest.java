@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
@@ -217,7 +218,8 @@ class NarratorTest {
         String[] noise = IntStream.rangeClosed(1, 15).mapToObj(n -> "add 1" + "x".repeat(n)).toArray(String[]::new);
         String events = BOOT + commands("add 44") + "crash n2\nrecover n2\n".repeat(10) + "crash n1\nrecover n1\n"
                 + commands("publish") + commands(noise);
-        var missing = new Outcome.Violated(Violation.of("limit", List.of("n1"), "\"44\" was never published"), true);
+        var missing = new Outcome.Violated(
+                Violation.of("limit", List.of("n1"), Clause.of("%s is missing", Clause.subject(44))), true);
         assertTells(blaming("crash n1", events, missing), "produces 0");
     }
 

@@ -46,7 +46,9 @@ abstract class CourierReports extends Browsing {
     static RecordedExecution recorded(String name, List<String> lines, FirstDifference difference) {
         SpaceTime execution = Courier.of(3).followed(NetworkKind.FIFO, lines);
         boolean broken = execution.violation() != null;
-        Story story = broken ? new Story("load", List.of(), List.of(), List.of(), difference) : Story.NONE;
+        Story story = broken
+                ? new Story("load", List.of(), List.of(), new Story.Conclusion(List.of(), false, difference))
+                : Story.NONE;
         return RecordedExecution.of(name, execution, story, file -> List.of());
     }
 

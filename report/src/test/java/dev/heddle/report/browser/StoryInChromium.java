@@ -43,7 +43,7 @@ class StoryInChromium extends Browsing {
     }
 
     private static Story story(List<Line> failing, List<Line> passing) {
-        return new Story("load", failing, passing, List.of("The end."), null);
+        return new Story("load", failing, passing, Story.Conclusion.of("The end."));
     }
 
     private static List<String> source(String file) {
@@ -125,7 +125,7 @@ class StoryInChromium extends Browsing {
     @Test
     void hostileContentsAreEscaped() throws IOException {
         List<Line> lines = List.of(line(3, HOSTILE, HOSTILE, HOSTILE + ":1"));
-        Page page = opened(new Story(HOSTILE, lines, lines, List.of(HOSTILE), null));
+        Page page = opened(new Story(HOSTILE, lines, lines, Story.Conclusion.of(HOSTILE)));
         assertTrue(page.text(".line").contains(HOSTILE));
         assertEquals(0, page.count("img"));
     }

@@ -23,7 +23,7 @@ class ReportPageTest {
                 .followed(NetworkKind.FIFO, "boot n1", "boot n2", "command c1 -> n1 " + command,
                         "deliver c1 -> n1 " + command + " #1");
         List<Story.Line> lines = List.of(new Story.Line(4, "", command, command, "Desk.java:1", true));
-        Story story = new Story(command, lines, lines, List.of(command), null);
+        Story story = new Story(command, lines, lines, Story.Conclusion.of(command));
         List<RecordedExecution> executions =
                 List.of(RecordedExecution.of("found", execution, story, file -> List.of(command)));
         return new ReportPage(executions, "replay it", "campaign.html").html();

@@ -11,10 +11,10 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.minimizer.explanation.Sentences;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.runner.suite.TestVerdict.Kind;
+import dev.heddle.runner.suite.TestVerdict.Reason;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Turns the results of a class's orders into verdicts. It explains each failure only once. */
 final class ClassVerdicts {
     /** The real time for explaining one failure. It does not affect the test's outcome. */
     private static final long EXPLAINING_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-    /** The name that a thread or an actor has in schedules. */
-    private static final Pattern OWNER = Pattern.compile("(?<!\\S)" + TestProgram.NODE + "(/[^\\s,]+)?(?=[\\s,]|$)");
 
     private final TestSelection selection;
     private final FailureFiles files;
@@ -42,7 +37,7 @@ final class ClassVerdicts {
     /** The tests that have failed in all orders, and can run on the plain runtime without a rejected test. */
     private final Set<String> comparable = new LinkedHashSet<>();
 
-    private final Set<String> overLimit = new HashSet<>();
+    private final Map<String, String> overLimit = new HashMap<>();
     /** The explanations by the name of a test and the signature of its failure. */
     private final Map<List<String>, Explained> explained = new HashMap<>();
     private TestExecutor executor;
@@ -53,10 +48,11 @@ final class ClassVerdicts {
      * The verdicts of a class.
      *
      * @param comparable the tests that failed in all orders, and did nothing that Heddle has refused
-     * @param overLimit the tests that failed because they exceeded a limit
+     * @param overLimit the tests that failed because they exceeded a limit, each with a line that names the limit
      * @param repeatable false if a failure has not occurred again in the same order
      */
-    record Result(List<TestVerdict> verdicts, Set<String> comparable, Set<String> overLimit, boolean repeatable) {}
+    record Result(
+            List<TestVerdict> verdicts, Set<String> comparable, Map<String, String> overLimit, boolean repeatable) {}
 
     /** @param diagnosis null if the failure has not occurred again in the same order */
     private record Explained(Diagnosis diagnosis, Path schedule) {}
@@ -92,7 +88,7 @@ final class ClassVerdicts {
                         List.of("fix: look for an earlier test that ends the run; run this test alone to check it")));
             } else {
                 verdicts.add(
-                        sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own, tally));
+                        sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own));
             }
         });
         // Each test runs with the fixture, so comparing any test would run a rejected fixture for real.
@@ -100,12 +96,11 @@ final class ClassVerdicts {
         return new Result(verdicts, comparable, overLimit, repeatable);
     }
 
-    private TestVerdict afterFixture(TestVerdict fixture, TestVerdict own, TestTally tally) {
+    private static TestVerdict afterFixture(TestVerdict fixture, TestVerdict own) {
         if (fixture.outcome() == Kind.REJECTED) {
-            return of(own.test(), Kind.REJECTED, tally, TestVerdict.NOT_CONTROLLED, List.of());
+            return own.with(Kind.REJECTED, Reason.FIXTURE_REJECTED);
         }
-        return own.outcome() == Kind.SKIPPED ? of(own.test(), Kind.SKIPPED, tally, TestVerdict.NOT_RUN, List.of())
-                : own;
+        return own.outcome() == Kind.SKIPPED ? own.with(Kind.SKIPPED, Reason.FIXTURE_FAILED) : own;
     }
 
     private TestVerdict verdict(String test, TestTally tally) {
@@ -130,7 +125,7 @@ final class ClassVerdicts {
     }
 
     private static String inWordsOfTest(UncontrolledBehavior behavior) {
-        return behavior.what().replaceFirst("^" + TestProgram.NODE + " ", "the test ");
+        return behavior.action().words(actor -> actor.equals(TestProgram.NODE) ? "the test" : actor);
     }
 
     private String name(String test) {
@@ -159,7 +154,6 @@ final class ClassVerdicts {
                 files.saveSchedule(test, tally.failing));
         if (tally.failing.excess(test) != null) {
             // Each replay would use up the limit again.
-            overLimit.add(test);
             return unexplained;
         } else if (tally.kept && tally.passing != null && tally.isListed()) {
             return unexplained;
@@ -189,12 +183,14 @@ final class ClassVerdicts {
     private TestVerdict failure(String test, TestTally tally, Diagnosis diagnosis, Path schedule) {
         Trial failing = diagnosis.failing() == null ? tally.failing : diagnosis.failing().trial();
         TestFailure failure = failing.failures().get(test);
+        if (tally.failing.excess(test) != null) {
+            overLimit.put(test, failure.neutralLine());
+        }
         boolean passes = tally.failures < tally.executions || diagnosis.passesSomehow();
         boolean told = passes && diagnosis.failing() != null && !diagnosis.lines().isEmpty();
         List<String> details = new ArrayList<>(told ? failure.lines() : failure.linesWithStack());
-        Optional.ofNullable(failing.progress().deadlock(test)).ifPresent(deadlock -> details.add(
-                "deadlock: " + OWNER.matcher(deadlock)
-                        .replaceAll(owner -> Matcher.quoteReplacement(Sentences.name(owner.group())))));
+        Optional.ofNullable(failing.progress().deadlock(test))
+                .ifPresent(deadlock -> details.add("deadlock: " + deadlock.words(Sentences::name)));
         details.addAll(passes ? diagnosis.lines() : List.of());
         Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
         if (!isKnown(tally) && files.options().known().lists(name(test))) {
@@ -207,17 +203,20 @@ final class ClassVerdicts {
         if (!passes && tally.rejection == null && tally.executions > 0 && !failing.failures().get(test).isRace()
                 && Remark.Topic.CONTAINER.textsIn(remarks).isEmpty()) {
             comparable.add(test);
-        } else if (!passes && tally.executions > 0 && overLimit.contains(test) && !test.equals(TestProgress.FIXTURE)) {
+        } else if (!passes && tally.executions > 0 && overLimit.containsKey(test)
+                && !test.equals(TestProgress.FIXTURE)) {
             // Only a run without Heddle could tell a livelock from a test that needs more time.
-            details.replaceAll(line -> line.replace(TestFailure.LIVELOCK + ": ", ""));
+            details.set(0, failure.neutralLine());
             return of(test, Kind.REJECTED, tally, "exceeds a limit of Heddle, and cannot run without Heddle", details);
         }
         String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);
         Path page = diagnosis.failing() == null ? null : files.savePage(test, diagnosis, replay, executor::source);
         boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
         Kind outcome = passes && isKnown(tally) ? Kind.KNOWN : flaky ? Kind.FLAKY : Kind.FAILED;
-        return new TestVerdict(selection.className(), test, outcome, executions(tally), frequency(tally, passes),
-                details, new TestVerdict.Saved(schedule, page, replay));
+        String cause = diagnosis.story().passCondition().filter(condition -> passes).orElse(details.get(0));
+        return new TestVerdict(selection.className(), test, outcome, executions(tally),
+                new Reason(frequency(tally, passes), details, cause, false),
+                new TestVerdict.Saved(schedule, page, replay));
     }
 
     private static String frequency(TestTally tally, boolean passes) {

@@ -1,11 +1,11 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.Watchdog;
-import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.TestVerdict.Kind;
+import dev.heddle.runner.suite.TestVerdict.Reason;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,8 +43,8 @@ final class PlainResults {
     List<TestVerdict> compared(ClassVerdicts.Result run) {
         Duration limit = Collections.max(List.of(
                 LEAST_LIMIT_OF_COMPARISON, Duration.ofNanos(Watchdog.Limit.ofManySteps("", "").nanos())));
-        if (run.overLimit().contains(TestProgress.FIXTURE)) {
-            return comparedFixture(run.verdicts(), limit);
+        if (run.overLimit().containsKey(TestProgress.FIXTURE)) {
+            return comparedFixture(run, limit);
         }
         return revised(run.verdicts(), verdict -> run.comparable().contains(verdict.test()),
                 selection -> runs.run(selection, COMPARISON, limit), (verdict, results) -> {
@@ -56,13 +56,13 @@ final class PlainResults {
                                 "It does not end within " + limit.toSeconds() + " s on the plain runtime either.");
                     } else if (plain.status() == Status.FAILED) {
                         return noting(verdict, "It does not pass on the plain runtime either.");
-                    } else if (!run.overLimit().contains(verdict.test())) {
+                    } else if (!run.overLimit().containsKey(verdict.test())) {
                         return noting(verdict,
                                 "It passes on the plain runtime, so the difference is probably Heddle's own.");
                     }
                     return results.containsKey(PlainRun.BUSY) && isBusyAlone(verdict, run, limit)
                             ? noting(verdict, "It passes on the plain runtime, but a thread goes on computing there.")
-                            : rejected(verdict);
+                            : rejected(verdict, run);
                 });
     }
 
@@ -73,14 +73,17 @@ final class PlainResults {
     }
 
     /** Compares a fixture that has exceeded a limit. It cannot run alone, so it runs with the first test. */
-    private List<TestVerdict> comparedFixture(List<TestVerdict> verdicts, Duration limit) {
+    private List<TestVerdict> comparedFixture(ClassVerdicts.Result run, Duration limit) {
+        List<TestVerdict> verdicts = run.verdicts();
         boolean ends = verdicts.get(0).outcome() == Kind.FAILED && verdicts.stream()
                 .filter(verdict -> !isFixture(verdict) && !isRejected(verdict)).limit(1)
                 .map(first -> runs.run(new TestSelection(first.className(), List.of(first.test())), COMPARISON, limit))
                 .anyMatch(results -> !results.isEmpty() && !results.containsKey(TestProgress.FIXTURE)
                         && !results.containsKey(PlainRun.NOT_RUN));
         return verdicts.stream()
-                .map(verdict -> ends && (verdict.followsFixture() || isFixture(verdict)) ? rejected(verdict) : verdict)
+                .map(verdict -> ends && (verdict.reason().followsFixture() || isFixture(verdict))
+                        ? rejected(verdict, run)
+                        : verdict)
                 .toList();
     }
 
@@ -88,9 +91,10 @@ final class PlainResults {
      * Turns the verdict of a test that exceeds a limit into a rejection. The details still name the limit, but no
      * longer call the test a livelock.
      */
-    private static TestVerdict rejected(TestVerdict overLimit) {
-        return overLimit.with(Kind.REJECTED, "exceeds a limit of Heddle, but passes on the plain runtime",
-                overLimit.details().stream().map(line -> line.replace(TestFailure.LIVELOCK + ": ", "")).toList());
+    private static TestVerdict rejected(TestVerdict verdict, ClassVerdicts.Result run) {
+        Stream<String> limit = Stream.ofNullable(run.overLimit().get(verdict.test()));
+        return verdict.with(Kind.REJECTED, new Reason("exceeds a limit of Heddle, but passes on the plain runtime",
+                Stream.concat(limit, verdict.details().stream().skip(1)).toList()));
     }
 
     private static TestVerdict noting(TestVerdict verdict, String line) {
@@ -100,8 +104,8 @@ final class PlainResults {
     /** Adds a line to the details, followed by the reason if the plain run has not taken place. */
     private static TestVerdict notingWhy(TestVerdict verdict, String line, Map<String, PlainRun.Result> results) {
         List<String> why = results.containsKey(PlainRun.NOT_RUN) ? results.get(PlainRun.NOT_RUN).failure() : List.of();
-        return verdict.with(verdict.outcome(), verdict.message(),
-                Stream.of(verdict.details(), List.of(line), why).flatMap(List::stream).toList());
+        return verdict.with(verdict.outcome(),
+                verdict.reason().adding(Stream.concat(Stream.of(line), why.stream()).toList()));
     }
 
     /**

@@ -56,13 +56,13 @@ final class PlainRun {
 
     private static final int BUSY_POLLS = 100;
 
-    /** The end of the message for a test that reaches the limit. */
-    private static final String TOO_LONG = "has not ended within ";
-
     private static final int SHOWN_OUTPUT_LINES = 10;
 
     /** Held during a run. A build would run its classes one after the other, and they may use the same real port. */
     private static final Object ONE_AT_A_TIME = new Object();
+
+    /** In the JVM of the tests: the failure of the test that has reached the time limit, or null. */
+    private static volatile Throwable timeout;
 
     private final TestClasses classes;
     private final Consumer<String> notes;
@@ -75,12 +75,11 @@ final class PlainRun {
      * The result of one test.
      *
      * @param failure the exception with its stack and causes; empty unless the test has failed
+     * @param timedOut true if the test was still running at the time limit
      */
-    record Result(TestResult.Status status, List<String> failure) {
-
-        /** Returns true if the test was still running at the time limit. */
-        boolean timedOut() {
-            return !failure.isEmpty() && failure.get(0).contains(TOO_LONG);
+    record Result(TestResult.Status status, List<String> failure, boolean timedOut) {
+        Result(TestResult.Status status, List<String> failure) {
+            this(status, failure, false);
         }
     }
 
@@ -170,7 +169,8 @@ final class PlainRun {
         Map<String, Result> results = new TreeMap<>();
         for (String test : texts.stringPropertyNames()) {
             List<String> lines = texts.getProperty(test).lines().toList();
-            results.put(test, new Result(TestResult.Status.valueOf(lines.get(0)), lines.subList(1, lines.size())));
+            results.put(test, new Result(TestResult.Status.valueOf(lines.get(0)), lines.subList(2, lines.size()),
+                    Boolean.parseBoolean(lines.get(1))));
         }
         return results;
     }
@@ -209,7 +209,7 @@ final class PlainRun {
         save(progress, results);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             if (tests.isAlive()) {
-                giveUp(tests, "the test has ended its JVM", progress);
+                giveUp(failureIn(tests, "the test has ended its JVM"), progress);
                 save(progress, results);
             }
         }));
@@ -236,9 +236,10 @@ final class PlainRun {
     }
 
     private static String text(TestResult result) {
-        return result.status() + (result.status() == TestResult.Status.FAILED
-                ? "\n" + String.join("\n", TestFailure.of(result.thrown(), stack -> "").linesWithStack())
-                : "");
+        return result.status() + "\n" + (timeout != null && result.thrown() == timeout)
+                + (result.status() == TestResult.Status.FAILED
+                        ? "\n" + String.join("\n", TestFailure.of(result.thrown(), stack -> "").linesWithStack())
+                        : "");
     }
 
     private static void runTests(Runnable tests, TestProgress progress) {
@@ -263,7 +264,8 @@ final class PlainRun {
             }
         }
         if (tests.isAlive()) {
-            giveUp(tests, "the test " + TOO_LONG + limit.toSeconds() + " s", progress);
+            timeout = failureIn(tests, "the test has not ended within " + limit.toSeconds() + " s");
+            giveUp(timeout, progress);
         }
     }
 
@@ -279,10 +281,14 @@ final class PlainRun {
         return !busy.isEmpty();
     }
 
-    /** Fails the running test. */
-    private static void giveUp(Thread tests, String reason, TestProgress progress) {
+    private static Throwable failureIn(Thread tests, String reason) {
         Throwable where = new IllegalStateException(reason);
         where.setStackTrace(tests.getStackTrace());
+        return where;
+    }
+
+    /** Fails the running test. */
+    private static void giveUp(Throwable where, TestProgress progress) {
         progress.hangs(where);
         progress.ended(false);
     }

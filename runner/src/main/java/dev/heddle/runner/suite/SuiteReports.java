@@ -87,8 +87,7 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
         List<TestVerdict> told = verdicts.stream().filter(verdict -> !verdict.news().isEmpty())
                 .sorted(Comparator.comparing(TestVerdict::outcome)).toList();
         for (TestVerdict verdict : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
-            String details = verdict.news().stream().skip(1).filter(line -> !line.startsWith("  look at it: "))
-                    .map(line -> line.substring(2)).collect(Collectors.joining("\n"));
+            String details = verdict.outcome() == Kind.KNOWN ? "" : String.join("\n", verdict.detailsAndReplay());
             text.append("\n**").append(verdict.outcome().id()).append("**: ").append(Markdown.code(verdict.name()))
                     .append(" ").append(Markdown.inline(verdict.message())).append("\n")
                     .append(details.isEmpty() ? "" : "\n" + Markdown.block(details));
@@ -119,13 +118,7 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
     private SuitePage.Result result(TestVerdict verdict) {
         return new SuitePage.Result(verdict.outcome().id(), verdict.name(),
                 verdict.files() == null ? null : link(verdict.files().page()), verdict.message(),
-                cause(verdict.details()), verdict.details());
-    }
-
-    /** Returns the condition under which a test passes if its story has one, and otherwise its error. */
-    private static String cause(List<String> details) {
-        return Stream.concat(details.stream().filter(line -> line.startsWith("It passes if")), details.stream())
-                .findFirst().orElse("");
+                verdict.reason().cause(), verdict.details());
     }
 
     private String link(Path file) {

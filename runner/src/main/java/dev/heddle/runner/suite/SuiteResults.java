@@ -38,7 +38,8 @@ public record SuiteResults(int suite, Share share, List<TestVerdict> verdicts) {
             text.append(Stream.of(verdict.className(), verdict.test(), verdict.outcome().name(), orders.count(),
                     orders.failed(), orders.firstFailed(), orders.seconds(), verdict.message(),
                     String.join("\n", verdict.details()), within(folder, files.schedule()),
-                    within(folder, files.page()), files.replay(), orders.neglected())
+                    within(folder, files.page()), files.replay(), orders.neglected(), verdict.reason().cause(),
+                    verdict.reason().followsFixture())
                     .map(value -> Objects.toString(value, "").replace("\\", "\\\\").replace("\t", "\\t")
                             .replace("\n", "\\n").replace("\r", "\\r"))
                     .collect(Collectors.joining("\t", "", "\n")));
@@ -107,7 +108,8 @@ public record SuiteResults(int suite, Share share, List<TestVerdict> verdicts) {
                 Double.parseDouble(values.get(6)), Boolean.parseBoolean(values.get(12)));
         Function<String, Path> saved = name -> name.isEmpty() ? null : file.resolveSibling(name);
         return new TestVerdict(values.get(0), values.get(1), TestVerdict.Kind.valueOf(values.get(2)), orders,
-                values.get(7), values.get(8).lines().toList(),
+                new TestVerdict.Reason(values.get(7), values.get(8).lines().toList(), values.get(13),
+                        Boolean.parseBoolean(values.get(14))),
                 new TestVerdict.Saved(saved.apply(values.get(9)), saved.apply(values.get(10)), values.get(11)));
     }
 }

@@ -11,16 +11,37 @@ import java.util.stream.Stream;
 /**
  * The result of one test in all its executions.
  *
- * @param message one line about a test that has not passed, otherwise an empty text
- * @param details further lines, such as the explanation of a failure
  * @param files the saved failure, or null
  */
 public record TestVerdict(
-        String className, String test, Kind outcome, Executions executions, String message, List<String> details,
-        Saved files) {
-    /** The messages of tests whose fixture has failed, or was rejected. */
-    static final String NOT_RUN = "did not run, because its fixture failed";
-    static final String NOT_CONTROLLED = "needs a fixture that cannot be controlled";
+        String className, String test, Kind outcome, Executions executions, Reason reason, Saved files) {
+    /**
+     * The reason for an outcome.
+     *
+     * @param message one line about a test that has not passed, otherwise an empty text
+     * @param details further lines, such as the explanation of a failure
+     * @param cause the one line of the details that says most, or an empty text
+     * @param followsFixture true if the outcome only follows from that of the class's fixture
+     */
+    public record Reason(String message, List<String> details, String cause, boolean followsFixture) {
+        static final Reason FIXTURE_FAILED = new Reason("did not run, because its fixture failed", List.of(), "", true);
+        static final Reason FIXTURE_REJECTED =
+                new Reason("needs a fixture that cannot be controlled", List.of(), "", true);
+
+        public Reason {
+            details = List.copyOf(details);
+        }
+
+        /** Creates a reason whose first detail is its cause. */
+        Reason(String message, List<String> details) {
+            this(message, details, details.isEmpty() ? "" : details.get(0), false);
+        }
+
+        Reason adding(List<String> lines) {
+            List<String> all = Stream.concat(details.stream(), lines.stream()).toList();
+            return new Reason(message, all, details.isEmpty() ? lines.get(0) : cause, followsFixture);
+        }
+    }
 
     /** The outcomes, the worst first. */
     public enum Kind {
@@ -90,8 +111,17 @@ public record TestVerdict(
      */
     public record Saved(Path schedule, Path page, String replay) {}
 
-    public TestVerdict {
-        details = List.copyOf(details);
+    public TestVerdict(String className, String test, Kind outcome, Executions executions, String message,
+            List<String> details, Saved files) {
+        this(className, test, outcome, executions, new Reason(message, details), files);
+    }
+
+    public String message() {
+        return reason.message;
+    }
+
+    public List<String> details() {
+        return reason.details;
     }
 
     /** Returns the verdict of tests that belong to no class, such as those of Cucumber, given the name of one. */
@@ -102,7 +132,7 @@ public record TestVerdict(
 
     /** Returns this verdict for a user who accepts unsupported tests, or does not. */
     public TestVerdict accepting(boolean unsupported) {
-        return unsupported && outcome == Kind.REJECTED ? with(Kind.ACCEPTED, message, details) : this;
+        return unsupported && outcome == Kind.REJECTED ? with(Kind.ACCEPTED, reason) : this;
     }
 
     /** Returns true if the test fails the build. */
@@ -125,28 +155,29 @@ public record TestVerdict(
         return outcome.ignoringAcceptance() == Kind.PASSED;
     }
 
-    /** Returns true if the verdict only follows from that of the class's fixture. */
-    boolean followsFixture() {
-        return message.equals(NOT_RUN) || message.equals(NOT_CONTROLLED);
-    }
-
     /** Returns the lines that a terminal shows: none for a test that has simply passed, one for a known flaky test. */
     public List<String> news() {
-        return message.isEmpty() && details.isEmpty() || followsFixture() ? List.of()
+        return message().isEmpty() && details().isEmpty() || reason.followsFixture ? List.of()
                 : outcome == Kind.KNOWN ? List.of(headline()) : lines();
     }
 
     /** Returns the verdict in one line. */
     public String headline() {
-        return outcome.id() + ": " + name() + (message.isEmpty() ? "" : " " + message);
+        return outcome.id() + ": " + name() + (message().isEmpty() ? "" : " " + message());
+    }
+
+    /** Returns the details, followed by the command that replays the failure. */
+    List<String> detailsAndReplay() {
+        List<String> lines = new ArrayList<>(details());
+        if (files != null && files.schedule != null) {
+            lines.add("replay it with: " + files.replay);
+        }
+        return lines;
     }
 
     /** Returns the details, followed by the way to the saved files. */
     public List<String> explanation() {
-        List<String> lines = new ArrayList<>(details);
-        if (files != null && files.schedule != null) {
-            lines.add("replay it with: " + files.replay);
-        }
+        List<String> lines = detailsAndReplay();
         if (files != null && files.page != null) {
             lines.add("look at it: " + files.page);
         }
@@ -158,8 +189,8 @@ public record TestVerdict(
         return Stream.concat(Stream.of(headline()), explanation().stream().map(line -> "  " + line)).toList();
     }
 
-    /** Returns this verdict with another outcome, and other words. */
-    TestVerdict with(Kind otherOutcome, String otherMessage, List<String> otherDetails) {
-        return new TestVerdict(className, test, otherOutcome, executions, otherMessage, otherDetails, files);
+    /** Returns this verdict with another outcome, and another reason. */
+    TestVerdict with(Kind otherOutcome, Reason otherReason) {
+        return new TestVerdict(className, test, otherOutcome, executions, otherReason, files);
     }
 }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PlainResultsTest {
     private static final TestSelection ALL = TestSelection.parse("C");
+    private static final Map<String, String> SLOW_FIXTURE = overLimit(Set.of(TestProgress.FIXTURE));
 
     private final List<List<String>> runs = new ArrayList<>();
 
@@ -38,6 +39,10 @@ class PlainResultsTest {
                 List.of(), null);
     }
 
+    private static Map<String, String> overLimit(Set<String> tests) {
+        return tests.stream().collect(Collectors.toMap(test -> test, test -> "too many steps"));
+    }
+
     private static List<String> outcomes(List<TestVerdict> verdicts) {
         return verdicts.stream().map(verdict -> verdict.test() + " " + verdict.outcome().id()).toList();
     }
@@ -46,7 +51,7 @@ class PlainResultsTest {
     void onlyTheFailedTestsAreCompared() {
         List<TestVerdict> verdicts = List.of(verdict("a", Kind.REJECTED), verdict("b", Kind.FAILED));
         List<TestVerdict> compared = plainly(Map.of("b", Status.PASSED))
-                .compared(new ClassVerdicts.Result(verdicts, Set.of("b"), Set.of(), true));
+                .compared(new ClassVerdicts.Result(verdicts, Set.of("b"), Map.of(), true));
         assertEquals(List.of(List.of("b")), runs);
         assertEquals(List.of("a rejected", "b failed"), outcomes(compared));
     }
@@ -58,7 +63,7 @@ class PlainResultsTest {
                 List.of(verdict("slow", Kind.FAILED), verdict("loops", Kind.FAILED), verdict("unknown", Kind.FAILED));
         assertEquals(List.of("slow rejected", "loops failed", "unknown failed"),
                 outcomes(plainly(Map.of("slow", Status.PASSED, "loops", Status.FAILED))
-                        .compared(new ClassVerdicts.Result(verdicts, all, all, true))));
+                        .compared(new ClassVerdicts.Result(verdicts, all, overLimit(all), true))));
     }
 
     @Test
@@ -70,7 +75,7 @@ class PlainResultsTest {
                 .collect(Collectors.toMap(test -> test, test -> passed)));
 
         assertEquals(List.of("leaks failed", "slow rejected"), outcomes(plain.compared(new ClassVerdicts.Result(
-                List.of(verdict("leaks", Kind.FAILED), verdict("slow", Kind.FAILED)), both, both, true))));
+                List.of(verdict("leaks", Kind.FAILED), verdict("slow", Kind.FAILED)), both, overLimit(both), true))));
     }
 
     @Test
@@ -110,9 +115,9 @@ class PlainResultsTest {
     void aSlowFixtureIsRejectedIfItEndsPlainly() {
         List<TestVerdict> verdicts = List.of(
                 verdict(TestProgress.FIXTURE, Kind.FAILED),
-                verdict("a", Kind.FAILED).with(Kind.SKIPPED, TestVerdict.NOT_RUN, List.of()),
-                verdict("b", Kind.FAILED).with(Kind.SKIPPED, TestVerdict.NOT_RUN, List.of()));
-        ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), Set.of(TestProgress.FIXTURE), true);
+                verdict("a", Kind.FAILED).with(Kind.SKIPPED, TestVerdict.Reason.FIXTURE_FAILED),
+                verdict("b", Kind.FAILED).with(Kind.SKIPPED, TestVerdict.Reason.FIXTURE_FAILED));
+        ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), SLOW_FIXTURE, true);
 
         assertEquals(List.of("(fixture) rejected", "a rejected", "b rejected"),
                 outcomes(plainly(Map.of("a", Status.PASSED)).compared(run)));
@@ -133,7 +138,7 @@ class PlainResultsTest {
         TestVerdict.Executions failedOnce = new TestVerdict.Executions(1, 1, 0, 0, false);
         List<TestVerdict> verdicts = Stream.of(TestProgress.FIXTURE, "a")
                 .map(test -> new TestVerdict("C", test, Kind.FAILED, failedOnce, "why", List.of(), null)).toList();
-        ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), Set.of(TestProgress.FIXTURE), true);
+        ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), SLOW_FIXTURE, true);
 
         assertEquals(List.of("(fixture) rejected", "a failed"),
                 outcomes(plainly(Map.of("a", Status.PASSED)).compared(run)));
@@ -146,7 +151,7 @@ class PlainResultsTest {
         PlainResults plain = new PlainResults((selection, reason, limit) -> results);
 
         String details = plain.compared(
-                new ClassVerdicts.Result(List.of(verdict("a", Kind.FAILED)), Set.of("a"), Set.of(), true))
+                new ClassVerdicts.Result(List.of(verdict("a", Kind.FAILED)), Set.of("a"), Map.of(), true))
                 .get(0).details().toString();
         assertTrue(details.contains("could not be compared") && details.contains("ClassNotFoundException"), details);
         assertEquals(List.of("a accepted as unsupported"),
@@ -154,7 +159,7 @@ class PlainResultsTest {
 
         List<TestVerdict> slow = List.of(verdict(TestProgress.FIXTURE, Kind.FAILED), verdict("a", Kind.SKIPPED));
         assertEquals(slow,
-                plain.compared(new ClassVerdicts.Result(slow, Set.of(), Set.of(TestProgress.FIXTURE), true)));
+                plain.compared(new ClassVerdicts.Result(slow, Set.of(), SLOW_FIXTURE, true)));
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.heddle.postgres;
 
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Excerpt;
@@ -102,7 +104,7 @@ final class SqlNotes {
 
     private void completed(SqlStatement statement, String tag) {
         String summary = statement.parsed().summary;
-        reply = "result of " + summary;
+        reply = TaskKind.SQL_RESULT.label(summary);
         last = statement;
         if (succeeded.add(summary)) {
             remark(Remark.Topic.SEEN, statement);
@@ -117,8 +119,9 @@ final class SqlNotes {
         if (notes.areWanted() && !ROUTINE.matcher(statement.parsed().sql).matches()) {
             boolean commits = committingBatch == batch;
             boolean reads = tag.startsWith("SELECT") && !commits && !table(statement).isEmpty();
-            String text = (commits ? "commits " : "runs ") + forClient(statement) + outcome(summary, tag);
-            unconfirmed.add(() -> note(reads ? Note.Kind.READ : Note.Kind.ACTION, text, statement));
+            Clause clause =
+                    Clause.of(commits ? "commits %s%s" : "runs %s%s", forClient(statement), outcome(summary, tag));
+            unconfirmed.add(() -> note(reads ? Note.Kind.READ : Note.Kind.ACTION, clause, statement));
             if (!simple && !commits) {
                 confirm();
             }
@@ -131,25 +134,25 @@ final class SqlNotes {
         unconfirmed.clear();
     }
 
-    private String outcome(String summary, String tag) {
+    private Clause outcome(String summary, String tag) {
         if (rowCount > 0 || tag.equals("SELECT 0")) {
-            return ", which returns " + (rowCount == 0 ? "no row" : String.join(", ", rows))
-                    + (rowCount > MAX_ROWS ? " and " + Quantity.of(rowCount - MAX_ROWS, "more row") : "");
+            return Clause.of(", which returns %s%s", rowCount == 0 ? Clause.of("no row") : String.join(", ", rows),
+                    rowCount > MAX_ROWS ? Clause.of(" and " + Quantity.of(rowCount - MAX_ROWS, "more row")) : "");
         } else if (summary.equals("commit") && tag.equals("ROLLBACK")) {
-            return ", which rolls back the failed transaction";
+            return Clause.of(", which rolls back the failed transaction");
         }
-        return NO_ROW.matcher(tag).matches() ? ", which changes no row" : "";
+        return NO_ROW.matcher(tag).matches() ? Clause.of(", which changes no row") : Clause.NONE;
     }
 
     private void failed(Optional<SqlStatement> failing, WireMessage.ServerError error) {
         unconfirmed.clear();
         failing.ifPresentOrElse(statement -> {
-            reply = "result of " + statement.parsed().summary;
+            reply = TaskKind.SQL_RESULT.label(statement.parsed().summary);
             remark(Remark.Topic.SOUGHT, statement);
             if (notes.areWanted()) {
-                note(Note.Kind.EVENT, "rejects " + forClient(statement) + ": " + error, statement);
+                note(Note.Kind.EVENT, Clause.of("rejects %s: %s", forClient(statement), error), statement);
             }
-        }, () -> notes.add(Note.Kind.EVENT, "reports to " + client + ": " + error, ""));
+        }, () -> notes.add(Note.Kind.EVENT, Clause.of("reports to %s: %s", client, error), ""));
         forgetRows();
     }
 
@@ -167,7 +170,8 @@ final class SqlNotes {
     void committing() {
         if (notes.areWanted() && committingBatch != batch) {
             requests.open.stream().filter(statement -> statement.batch() == batch)
-                    .forEach(statement -> note(Note.Kind.ACTION, "runs " + forClient(statement), statement));
+                    .forEach(statement -> note(
+                            Note.Kind.ACTION, Clause.of("runs %s", forClient(statement)), statement));
         }
         committingBatch = batch;
     }
@@ -183,30 +187,30 @@ final class SqlNotes {
                 .orElse(requests.open.element());
         if (statement != waiting) {
             waiting = statement;
-            note(Note.Kind.EVENT,
-                    "blocks " + forClient(statement) + " behind a lock of " + String.join(" and ", holders), statement);
+            note(Note.Kind.EVENT, Clause.of("blocks %s behind a lock of %s", forClient(statement),
+                    Clause.join(" and ", holders)), statement);
         }
     }
 
     /** Called when the session has ended. */
     void ended() {
         if (inTransaction && requests.open.isEmpty()) {
-            notes.add(Note.Kind.ACTION, "ends " + client + ", which rolls back its transaction", "");
+            notes.add(Note.Kind.ACTION, Clause.of("ends %s, which rolls back its transaction", client), "");
         }
     }
 
-    private String forClient(SqlStatement statement) {
-        return statement.quoted() + " for " + client;
+    private Clause forClient(SqlStatement statement) {
+        return Clause.of("%s for %s", statement.quoted(), client);
     }
 
     private static String table(SqlStatement statement) {
         return SqlText.table(statement.parsed().sql).map(name -> Note.TABLE + name).orElse("");
     }
 
-    private void note(Note.Kind kind, String text, SqlStatement statement) {
+    private void note(Note.Kind kind, Clause clause, SqlStatement statement) {
         String table = statement.parsed().summary.equals("commit") ? written : table(statement);
         written = kind == Note.Kind.ACTION ? table : written;
-        Note note = new Note(kind, text, table, statement.site());
+        Note note = new Note(kind, clause, table, statement.site());
         notes.addLazily(() -> note);
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.postgres;
 
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.net.Wiretap;
@@ -120,7 +121,7 @@ final class SqlRequests implements Wiretap {
 
     private void execute(SqlStatement statement) {
         open.add(statement);
-        request = "sql " + statement.parsed().summary;
+        request = TaskKind.SQL.label(statement.parsed().summary);
     }
 
     /** Forgets the requests of a batch that the server has finished. It skips them after an error. */

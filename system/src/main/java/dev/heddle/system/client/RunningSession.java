@@ -8,6 +8,7 @@ import dev.heddle.api.internal.SessionEnd;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.random.Mix64;
@@ -152,11 +153,11 @@ final class RunningSession implements Session {
         String name = machine.name() + "/session-" + number;
         int operation = all.port.called(name, machine, text);
         all.commands.calls().add(operation, text, request, http);
-        StepNotes.note(Note.Kind.EVENT, () -> "calls " + Excerpt.ofValue(text));
+        StepNotes.note(Note.Kind.EVENT, () -> Clause.of("calls %s", Excerpt.ofValue(text)));
         return run(code, result -> {
             last = result;
             all.port.returned(operation, name, machine, result);
-            StepNotes.note(Note.Kind.EVENT, () -> "gets " + Excerpt.ofValue(result.text()));
+            StepNotes.note(Note.Kind.EVENT, () -> Clause.of("gets %s", Excerpt.ofValue(result.text())));
         });
     }
 

@@ -8,12 +8,14 @@ import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.SessionPlan;
@@ -48,7 +50,7 @@ public final class Sessions {
     public void start(Message command, Session.Code client) {
         SimulatedProcess machine = SimulatedProcess.current();
         if (application.areStarting()) {
-            port.arm(new EnvironmentTimer(machine.node(), "main", port.nowNanos() + POLL_NANOS,
+            port.arm(new EnvironmentTimer(machine.node(), TimerKind.MAIN.label(), port.nowNanos() + POLL_NANOS,
                     () -> machine.run(command.to(), () -> start(command, client))));
             return;
         }
@@ -118,7 +120,7 @@ public final class Sessions {
     private Violation judge(Throwable thrown, RunningSession session) {
         TestFailure failure = describe(thrown, SimulatedProcess.current());
         port.log().notes().addLazily(() -> new Note(Note.Kind.LOSS,
-                "ends with " + failure.type(), "", new Note.Site(failure.place(), "")));
+                Clause.of("ends with %s", failure.type()), "", new Note.Site(failure.place(), "")));
         if (CauseChain.anyMatch(thrown, ConnectException.class::isInstance) && application.mayOpenMorePorts()) {
             return null;
         } else if (!port.faultFree() && !CauseChain.anyMatch(thrown, Error.class::isInstance)) {
@@ -127,7 +129,8 @@ public final class Sessions {
         }
         return new Violation(SessionEnd.INVARIANT, List.of(session.machine.name()),
                 failure.type() + "@" + failure.place(), "session " + session.number() + " threw " + failure.type()
-                        + ": " + failure.message() + (failure.place().isEmpty() ? "" : " at " + failure.place()));
+                        + ": " + failure.message() + (failure.place().isEmpty() ? "" : " at " + failure.place()))
+                .showing(failure.message());
     }
 
     private static TestFailure describe(Throwable thrown, SimulatedProcess machine) {

@@ -4,22 +4,23 @@ import dev.heddle.api.internal.ProcessView;
 import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.api.internal.reflection.Scala;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.log.Clause;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The view of a process: the cluster members that it knows, and the actors that it runs. */
 public final class ClusterView implements ProcessView {
-    /** The names of singletons and entities in {@link #runs} begin with these words. */
-    public static final String SINGLETON = "singleton ";
-    public static final String ENTITY = "entity ";
+    /** The names of the fields. */
+    static final String MEMBERS = "members";
+    private static final String RESOLVER = "resolver";
+    private static final String RUNS = "runs";
 
     private final KnownMembers members;
-    private final List<String> runs;
+    private final List<UniqueActor> runs;
     private final String dataCenter;
     private final Supplier<List<Object>> actors;
     private final DowningDecision downing;
@@ -28,11 +29,11 @@ public final class ClusterView implements ProcessView {
     /**
      * The actors that a node runs.
      *
-     * @param unique the names of the singletons and entities
-     * @param dataCenter the cluster and the data center, within which each of these names runs only once
+     * @param unique the singletons and entities
+     * @param dataCenter the cluster and the data center, within which each of them runs only once
      * @param states returns the states of all actors
      */
-    public record Running(List<String> unique, String dataCenter, Supplier<List<Object>> states) {}
+    public record Running(List<UniqueActor> unique, String dataCenter, Supplier<List<Object>> states) {}
 
     /** @param downing the last decision of the node's split-brain resolver, or null */
     public ClusterView(KnownMembers members, Running running, DowningDecision downing, boolean impaired) {
@@ -63,20 +64,20 @@ public final class ClusterView implements ProcessView {
         return dataCenter;
     }
 
-    List<String> runs() {
+    List<UniqueActor> runs() {
         return runs;
     }
 
     /** Returns the running entities of cluster sharding, each as its type and id. */
     public List<String> entities() {
-        return runs.stream().filter(name -> name.startsWith(ENTITY))
-                .map(name -> name.substring(ENTITY.length())).toList();
+        return runs.stream().filter(actor -> actor.kind() == UniqueActor.Kind.ENTITY).map(UniqueActor::name).toList();
     }
 
-    /** Returns the running singletons, each as {@code singleton NAME}. */
+    /** Returns the running singletons by name. */
     @Override
     public List<String> singletons() {
-        return runs.stream().filter(name -> name.startsWith(SINGLETON)).toList();
+        return runs.stream().filter(actor -> actor.kind() == UniqueActor.Kind.SINGLETON).map(UniqueActor::name)
+                .toList();
     }
 
     /** Returns true if this node sees the named node as a member that is up or leaving. */
@@ -116,40 +117,38 @@ public final class ClusterView implements ProcessView {
     @Override
     public void fields(BiConsumer<String, Object> field) {
         if (members.exists()) {
-            field.accept("members", members.describe());
+            field.accept(MEMBERS, members.all().stream().map(ClusterMember::toString).toList());
         }
         if (downing != null) {
-            field.accept("resolver", downing.toString());
+            field.accept(RESOLVER, downing.toString());
         }
         if (!runs.isEmpty()) {
-            field.accept("runs", runs);
+            field.accept(RUNS, runs.stream().map(UniqueActor::toString).toList());
         }
     }
 
     @Override
-    public String describeChange(String field, List<String> removed, List<String> added) {
-        Stream<String> clauses = switch (field) {
-            case "resolver" -> Stream.ofNullable(downing).map(DowningDecision::words);
-            case "runs" -> Stream.concat(removed.stream().map("stops the "::concat),
-                    added.stream().map("starts the "::concat));
-            default -> Stream.concat(
-                    added.stream().map(member -> "sees " + nameOf(member) + " as " + changeOf(member, removed)),
-                    removed.stream().map(ClusterView::nameOf)
-                            .filter(name -> added.stream().map(ClusterView::nameOf).noneMatch(name::equals))
-                            .map(name -> "removes " + name + " from its cluster"));
+    public Clause describeChange(String field, List<String> removed, List<String> added) {
+        Stream<Clause> clauses = switch (field) {
+            case RESOLVER -> Stream.ofNullable(downing).map(DowningDecision::clause);
+            case RUNS -> Stream.concat(removed.stream().map(actor -> Clause.of("stops the %s", actor)),
+                    added.stream().map(actor -> Clause.of("starts the %s", actor)));
+            default -> memberChanges(removed, added);
         };
-        return clauses.collect(Collectors.joining(", "));
+        return clauses.reduce(Clause::and).orElse(Clause.NONE);
     }
 
-    /** Returns the node's name in a text such as {@code n1 Up unreachable}. */
-    private static String nameOf(String member) {
-        return member.split(" ")[0];
-    }
-
-    private static String changeOf(String member, List<String> before) {
-        if (before.contains(member + " unreachable")) {
-            return "reachable again";
-        }
-        return before.contains(member.replace(" unreachable", "")) ? "unreachable" : member.split(" ")[1];
+    private Stream<Clause> memberChanges(List<String> removed, List<String> added) {
+        List<ClusterMember> changed =
+                members.all().stream().filter(member -> added.contains(member.toString())).toList();
+        Stream<Clause> seen = changed.stream().map(member -> {
+            boolean sameStatus = removed.contains(member.withOtherReachability().toString());
+            Object state = sameStatus ? Clause.of(member.reachable() ? "reachable again" : "unreachable")
+                    : member.status();
+            return Clause.of(Clause.Type.OBSERVATION, "sees %s", Clause.of("%s as %s", member.node(), state));
+        });
+        return Stream.concat(seen, removed.stream().map(ClusterMember::nodeIn)
+                .filter(node -> changed.stream().map(ClusterMember::node).noneMatch(node::equals))
+                .map(node -> Clause.of("removes %s from its cluster", node)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.system.cluster;
 
+import dev.heddle.harness.log.Clause;
 import java.util.List;
 
 /**
@@ -15,8 +16,8 @@ public record DowningDecision(String decision, List<String> removed, List<String
         return decision + " " + removed;
     }
 
-    String words() {
-        return "lets its split-brain resolver down " + (removed.isEmpty() ? "no node" : String.join(", ", removed))
-                + " (" + decision + ")";
+    Clause clause() {
+        return Clause.of("lets its split-brain resolver down %s (%s)",
+                removed.isEmpty() ? Clause.of("no node") : String.join(", ", removed), decision);
     }
 }

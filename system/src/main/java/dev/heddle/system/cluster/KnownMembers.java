@@ -15,6 +15,5 @@ public interface KnownMembers {
     /** Returns the number of members that are up and reachable. */
     long reachable();
 
-    /** Returns a text for each member, such as {@code n2 Up unreachable}. */
-    List<String> describe();
+    List<ClusterMember> all();
 }

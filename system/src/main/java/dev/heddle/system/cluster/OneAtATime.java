@@ -13,10 +13,11 @@ import java.util.Map;
  *
  * @param prefix the beginning of the names that are compared
  */
-public record OneAtATime(String id, String prefix) implements Invariant {
+public record OneAtATime(String id, UniqueActor.Kind kind) implements Invariant {
     /** The invariants for singletons and for entities. */
     public static final List<Invariant> ALL = List.of(
-            new OneAtATime("one-singleton", ClusterView.SINGLETON), new OneAtATime("one-entity", ClusterView.ENTITY));
+            new OneAtATime("one-singleton", UniqueActor.Kind.SINGLETON),
+            new OneAtATime("one-entity", UniqueActor.Kind.ENTITY));
 
     @Override
     public boolean builtIn() {
@@ -31,18 +32,18 @@ public record OneAtATime(String id, String prefix) implements Invariant {
     @Override
     public Monitor newMonitor() {
         return new Monitor() {
-            private final Map<Integer, List<String>> checked = new HashMap<>();
+            private final Map<Integer, List<UniqueActor>> checked = new HashMap<>();
             private boolean seen;
 
             @Override
             public Violation afterStep(Cluster cluster, int acted) {
                 ClusterView view = acted < 0 ? null : ClusterView.of(cluster, acted);
-                List<String> runs = view == null ? List.of() : view.runs();
+                List<UniqueActor> runs = view == null ? List.of() : view.runs();
                 // Only a node that has started an instance can have created a duplicate.
                 if (runs.equals(checked.put(acted, runs)) || view == null) {
                     return null;
                 }
-                seen |= runs.stream().anyMatch(name -> name.startsWith(prefix));
+                seen |= runs.stream().anyMatch(actor -> actor.kind() == kind);
                 return duplicate(cluster, acted, view);
             }
 
@@ -57,16 +58,17 @@ public record OneAtATime(String id, String prefix) implements Invariant {
         for (int other = 0; other < cluster.size(); other++) {
             ClusterView second = other == acted ? null : ClusterView.of(cluster, other);
             boolean together = second != null && second.dataCenter().equals(first.dataCenter());
-            String shared = together ? shared(first.runs(), second.runs()) : null;
+            UniqueActor shared = together ? shared(first.runs(), second.runs()) : null;
             if (shared != null) {
                 List<String> nodes = List.of(cluster.name(other), cluster.name(acted));
-                return new Violation(id, nodes, "", String.join(" and ", nodes) + " both run the " + shared);
+                return new Violation(id, nodes, "", String.join(" and ", nodes) + " both run the " + shared)
+                        .showing(shared.toString());
             }
         }
         return null;
     }
 
-    private String shared(List<String> runs, List<String> others) {
-        return runs.stream().filter(name -> name.startsWith(prefix) && others.contains(name)).findFirst().orElse(null);
+    private UniqueActor shared(List<UniqueActor> runs, List<UniqueActor> others) {
+        return runs.stream().filter(actor -> actor.kind() == kind && others.contains(actor)).findFirst().orElse(null);
     }
 }

@@ -25,7 +25,8 @@ public final class Reunited {
                 String name = cluster.name(node);
                 return Violation.of("reunited", List.of(name), view == null
                         ? name + " is not running"
-                        : name + " reaches " + view.reachableMembers() + " of " + members.length + " members");
+                        : name + " reaches " + view.reachableMembers() + " of " + members.length + " members")
+                        .showing(ClusterView.MEMBERS);
             }
         }
         return null;

@@ -1,5 +1,6 @@
 package dev.heddle.system.container;
 
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.NamedTask;
@@ -100,7 +101,7 @@ public final class SimulatedContainer {
     /** Runs code on the container's main thread, waits for its end, and passes on its exception. */
     public void runMain(Callable<?> code) throws Exception {
         Completion end = new Completion();
-        inNextStep("start", () -> process.startMain(() -> {
+        inNextStep(TaskKind.START.label(), () -> process.startMain(() -> {
             try {
                 code.call();
             } catch (Exception e) {

@@ -12,6 +12,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
@@ -55,7 +56,7 @@ final class MainThread {
         host.launched = true;
         host.health.launched();
         if (node.version() != AppVersion.ONLY) {
-            port.log().notes().add(Note.Kind.EVENT, "starts " + node.version().words(), Note.VERSION);
+            port.log().notes().add(Note.Kind.EVENT, Clause.of("starts %s", node.version().words()), Note.VERSION);
         }
         host.process().startMain(this::run);
     }

@@ -5,6 +5,7 @@ import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.World;
@@ -106,7 +107,7 @@ public final class ProcessSystem extends ScenarioSystem {
         jvm.becomesConcurrent();
         long micros =
                 world.size() == 1 || node.isService() || node.isClient() ? 0 : Math.floorMod(seed, MAX_START_MICROS);
-        host.later("main", pauseNanos[node.index()] + TimeUnit.MICROSECONDS.toNanos(micros),
+        host.later(TimerKind.MAIN.label(), pauseNanos[node.index()] + TimeUnit.MICROSECONDS.toNanos(micros),
                 () -> servers.whenReadyFor(host, main::start));
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.system.process;
 import dev.heddle.api.internal.Definition;
 import dev.heddle.api.internal.ProcessSettings;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.net.TcpNetwork;
@@ -57,7 +58,7 @@ final class Servers {
             throw HookError.wrong("the server " + starting.get(0), "accepts no clients after two minutes; check its"
                     + " arguments and files" + MainThread.recentOutput(world.port(), "; "));
         } else {
-            host.later("main", POLL_NANOS, () -> whenReadyFor(host, start));
+            host.later(TimerKind.MAIN.label(), POLL_NANOS, () -> whenReadyFor(host, start));
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.system.service;
 
 import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Excerpt;
@@ -78,7 +79,8 @@ final class RemoteJdbc implements InvocationHandler {
     }
 
     private Object exchange(Method method, Object[] arguments, String command) throws Throwable {
-        String shown = values.isEmpty() ? "" : " with (" + Excerpt.ofValue(String.join(", ", values)) + ")";
+        Clause shown =
+                values.isEmpty() ? Clause.NONE : Clause.of(" with (%s)", Excerpt.ofValue(String.join(", ", values)));
         values.clear();
         session.send(command);
         Object result = Internals.call(method, real, arguments);
@@ -88,11 +90,11 @@ final class RemoteJdbc implements InvocationHandler {
     }
 
     /** Tells stories of a statement that has run, so that they can lead from a query to the writes before it. */
-    private static void note(String summary, String shownValues) {
+    private static void note(String summary, Clause shownValues) {
         StepNotes notes = StepNotes.current();
         if (notes != null) {
             notes.add(summary.startsWith("select") ? Note.Kind.READ : Note.Kind.ACTION,
-                    "runs \"" + summary + '"' + shownValues,
+                    Clause.of("runs \"%s\"%s", summary, shownValues),
                     summary.contains(" ") ? Note.TABLE + summary.replaceAll(".* ", "") : "");
         }
     }

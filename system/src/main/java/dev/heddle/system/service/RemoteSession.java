@@ -2,6 +2,7 @@ package dev.heddle.system.service;
 
 import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.SharedDatabases.SqlSession;
+import dev.heddle.harness.event.TaskKind;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.util.concurrent.CompletionException;
@@ -25,13 +26,13 @@ final class RemoteSession {
 
     /** Waits until a command has reached the database. */
     void send(String command) throws SQLException {
-        await("sql " + command);
+        await(TaskKind.SQL.label(command));
         inTransaction = !server.connection().getAutoCommit() && !command.matches("commit|rollback");
     }
 
     /** Waits until the result of a command has reached the node. */
     void receive(String command) throws SQLException {
-        await("result of " + command);
+        await(TaskKind.SQL_RESULT.label(command));
     }
 
     boolean isInTransaction() {

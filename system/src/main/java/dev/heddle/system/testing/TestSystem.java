@@ -9,12 +9,14 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.suite.TestFailure;
@@ -100,7 +102,7 @@ final class TestSystem implements TargetSystem {
         process.onCatch(world.log().notes().areWanted() ? this::noteFailure : null);
         thrown.clear();
         jvm.becomesConcurrent();
-        arm("main", world.nowNanos(), () -> process.run(node.endpoint(), this::runTests));
+        arm(TimerKind.MAIN.label(), world.nowNanos(), () -> process.run(node.endpoint(), this::runTests));
         armTimeLimit();
     }
 
@@ -147,8 +149,8 @@ final class TestSystem implements TargetSystem {
         if (world.log().notes().areWanted() && thrown.stream().noneMatch(known -> known == failure)) {
             thrown.add(failure);
             thrown.subList(0, Math.max(0, thrown.size() - MAX_REMEMBERED)).clear();
-            world.log().notes().add(Note.Kind.FAILURE,
-                    SimulatedJvm.withoutEffect(() -> TestFailure.of(failure, program::place).violation().kind()), "");
+            world.log().notes().add(Note.Kind.FAILURE, Clause.value(
+                    SimulatedJvm.withoutEffect(() -> TestFailure.of(failure, program::place).violation().kind())), "");
         }
     }
 
@@ -191,7 +193,8 @@ final class TestSystem implements TargetSystem {
     }
 
     private void armTimeLimit() {
-        arm("time-limit", sinceNanos + TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES), this::checkTimeLimit);
+        arm(TimerKind.TIME_LIMIT.label(), sinceNanos + TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES),
+                this::checkTimeLimit);
     }
 
     /** Interrupts a test that hangs, so that the next can run. Ends the execution if that has not helped. */

@@ -32,7 +32,8 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
     public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
         if (e instanceof UnmatchedArgumentException unmatched) {
             String first = unmatched.getUnmatched().get(0);
-            return refused(new Unmatched(first, unmatched.getCommandLine()).message(), command, e);
+            Unmatched argument = new Unmatched(first, unmatched.getCommandLine());
+            return refused(argument.message(), argument.isCommand() ? null : command, e);
         } else if (e instanceof ParameterException) {
             // Only the first line of picocli's message is useful for users.
             return refused(firstLower(e.getMessage().lines().findFirst().orElse("")), command, e);
@@ -77,7 +78,7 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
 
     private int refused(String message, CommandLine command, Throwable e) {
         String line = oneLine(message);
-        String help = command == null || line.contains("(known: ")
+        String help = command == null
                 ? ""
                 : " (see " + command.getCommandSpec().qualifiedName() + " --help)";
         output.remark(line + help);

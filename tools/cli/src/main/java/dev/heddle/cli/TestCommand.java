@@ -189,9 +189,9 @@ final class TestCommand extends Subcommand {
     private List<TestSelection> discover(List<Path> paths) {
         status().begins("looking for tests");
         try {
-            TargetClassPath.requireUsable(scanned);
+            TargetClassPath.requireUsable(scanned, "--scan");
         } catch (LoadingException e) {
-            throw new UsageException(e.getMessage().replace("class path", "--scan"), e);
+            throw new UsageException(e.getMessage(), e);
         }
         List<TestSelection> found = new TestDiscovery(paths, scanned.isEmpty() ? paths : scanned).find(names, excluded);
         if (found.isEmpty()) {

@@ -13,6 +13,11 @@ import picocli.CommandLine;
  * @param command the subcommand that received the argument, or the root command
  */
 record Unmatched(String word, CommandLine command) {
+    /** Returns true if the argument stands where a command belongs. The message then lists all commands. */
+    boolean isCommand() {
+        return command.getParent() == null && !word.startsWith("-");
+    }
+
     /** Returns one line: what is wrong, and how to fix it. */
     String message() {
         boolean program = command.getParent() == null;

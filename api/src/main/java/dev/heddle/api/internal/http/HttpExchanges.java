@@ -2,6 +2,7 @@ package dev.heddle.api.internal.http;
 
 import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Impairments.Hit;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.net.Connection;
@@ -37,7 +38,7 @@ final class HttpExchanges {
         try {
             parser.add(tls == null ? connection.takeBytes() : tls.decrypt(connection.takeBytes()));
         } catch (SSLException e) {
-            StepNotes.note(Note.Kind.LOSS, () -> "rejects a TLS connection: " + e.getMessage());
+            StepNotes.note(Note.Kind.LOSS, () -> Clause.of("rejects a TLS connection: %s", e.getMessage()));
             connection.abort();
             return;
         }
@@ -57,7 +58,7 @@ final class HttpExchanges {
             return;
         } else if (tls != null) {
             StepNotes.note(Note.Kind.EVENT,
-                    () -> "gets " + request.word(0) + " " + request.word(1) + " from " + connection.peerNode());
+                    () -> Clause.of("gets %s from %s", request.word(0) + " " + request.word(1), connection.peerNode()));
         }
         busy = true;
         reused = true;
@@ -93,7 +94,7 @@ final class HttpExchanges {
             connection.abort();
         }
         if (tls != null) {
-            StepNotes.note(Note.Kind.EVENT, () -> "sends " + status + " to " + connection.peerNode());
+            StepNotes.note(Note.Kind.EVENT, () -> Clause.send(status, connection.peerNode()));
         }
         if ("close".equalsIgnoreCase(request.headers().get("Connection")) || request.firstLine().endsWith("1.0")) {
             connection.close();

@@ -19,18 +19,18 @@ public aspect Noting {
 
     @Advises(value = "akka.actor.StashSupport", method = "stash", optional = true)
     after() returning : execution(void akka.actor.StashSupport.stash()) && within(akka.actor.StashSupport) {
-        StoryAdvice.does("stashes the message");
+        StoryAdvice.stashes();
     }
 
     @Advises(value = "akka.actor.typed.internal.StashBufferImpl", method = "stash", optional = true)
     after() returning : execution(* akka.actor.typed..StashBufferImpl.stash(*)) {
-        StoryAdvice.does("stashes the message");
+        StoryAdvice.stashes();
     }
 
     @Advises(value = "akka.actor.dungeon.FaultHandling", method = "terminate", optional = true)
     before() : execution(void akka.actor.dungeon.FaultHandling.terminate())
             && within(akka.actor.dungeon.FaultHandling) {
-        StoryAdvice.does("stops");
+        StoryAdvice.stops();
     }
 
     /** Notes an overflow. A stage asks its strategy for a level each time that it is about to drop an element. */

@@ -14,6 +14,7 @@ import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.Pool;
 import dev.heddle.jvm.SimulatedProcess;
@@ -49,7 +50,7 @@ public final class ActorAdvice {
         if (host != null) {
             host.sends(receiver, message);
             if (message instanceof Terminate && !host.runsTests()) {
-                StoryAdvice.does("calls stop for " + receiver.self().path().name());
+                StoryAdvice.does(Clause.Type.CALL, "calls stop for %s", receiver.self().path().name());
             }
         }
     }

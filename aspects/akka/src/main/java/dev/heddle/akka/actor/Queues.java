@@ -19,6 +19,7 @@ import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Terminate;
 import akka.dispatch.sysmsg.Unwatch;
 import akka.dispatch.sysmsg.Watch;
+import dev.heddle.harness.event.TaskKind;
 import java.util.Locale;
 
 /** Read-only access to the queues of a mailbox. */
@@ -77,16 +78,16 @@ final class Queues {
             named = isBookkeeping(older) ? named : older;
         }
         if (named instanceof Create) {
-            return "start";
+            return TaskKind.START.label();
         } else if (named instanceof Terminate) {
             return "stop";
         } else if (named instanceof Recreate) {
-            return "restart";
+            return TaskKind.RESTART.label();
         } else if (named instanceof Failed) {
-            return "supervision";
+            return TaskKind.SUPERVISION.label();
         }
         return named instanceof DeathWatchNotification
-                ? "death-watch"
+                ? TaskKind.DEATH_WATCH.label()
                 : named.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     }
 }

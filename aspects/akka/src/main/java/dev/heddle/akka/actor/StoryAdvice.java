@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.StableText;
@@ -29,16 +30,16 @@ public final class StoryAdvice {
         return StepNotes.current() != null && ActorHost.current() != null;
     }
 
-    private static void note(Note.Kind kind, Function<Texts, String> words) {
+    private static void note(Note.Kind kind, Function<Texts, Clause> clause) {
         Texts texts = ActorHost.current().texts();
-        StepNotes.note(kind, () -> SimulatedJvm.withoutEffect(() -> words.apply(texts)));
+        StepNotes.note(kind, () -> SimulatedJvm.withoutEffect(() -> clause.apply(texts)));
     }
 
     /** Called when a handler begins or ends. A test kit's actors run within the handlers of their callers. */
     static void switchesActor() {
         StepNotes notes = StepNotes.current();
         if (notes != null && SimulatedThread.currentOwner() != null) {
-            Note note = new Note(Note.Kind.ACTOR, "", SimulatedThread.currentOwner().name(), Note.Site.NONE);
+            Note note = new Note(Note.Kind.ACTOR, Clause.NONE, SimulatedThread.currentOwner().name(), Note.Site.NONE);
             notes.addLazily(() -> note);
         }
     }
@@ -46,7 +47,7 @@ public final class StoryAdvice {
     /** Called when an exception leaves an actor of a test, which is no violation by itself. */
     static void threw(Throwable thrown) {
         if (isWanted()) {
-            note(Note.Kind.LOSS, texts -> "throws " + texts.normalize(StableText.of(thrown)));
+            note(Note.Kind.LOSS, texts -> Clause.of("throws %s", texts.normalize(StableText.of(thrown))));
         }
     }
 
@@ -58,36 +59,45 @@ public final class StoryAdvice {
         }
     }
 
-    private static String describe(AllDeadLetters dead, String message, String receiver) {
+    private static Clause describe(AllDeadLetters dead, String message, String receiver) {
         if (dead instanceof UnhandledMessage) {
-            return "has no handler for " + message;
+            return Clause.of("has no handler for %s", message);
         } else if (dead instanceof Dropped dropped) {
-            return "drops " + message + " (" + dropped.reason() + ")";
+            return Clause.of("drops %s (%s)", message, dropped.reason());
         }
         return receiver.endsWith("deadLetters")
-                ? "sends " + message + " to dead letters"
-                : "loses " + message + " as a dead letter to " + receiver;
+                ? Clause.send(message, Clause.of("dead letters"))
+                : Clause.of(Clause.Type.DEAD_LETTER, "loses %s as a dead letter to %s", message, receiver);
     }
 
     /** Called before an ask gets its reply. */
     public static void replies(Object message) {
         if (message != null && isWanted()
                 && (!Texts.isInternal(message) || message.getClass().getName().contains(".Status"))) {
-            note(Note.Kind.ACTION, texts -> "replies " + texts.text(texts.state(message)));
+            note(Note.Kind.ACTION,
+                    texts -> Clause.of(Clause.Type.REPLY, "replies %s", texts.text(texts.state(message))));
         }
     }
 
-    /** Called when the running actor does something that matters only if the actor belongs to the application. */
-    public static void does(String action) {
+    public static void stashes() {
+        does(Clause.Type.STASH, "stashes the message");
+    }
+
+    public static void stops() {
+        does(Clause.Type.STOP, "stops");
+    }
+
+    /** Notes an action that matters only if the running actor belongs to the application. */
+    static void does(Clause.Type type, String template, Object... arguments) {
         if (isWanted() && Activity.current().actor() != null && Activity.current().actor().isApplication()) {
-            StepNotes.note(Note.Kind.ACTION, () -> action);
+            StepNotes.note(Note.Kind.ACTION, () -> Clause.of(type, template, arguments));
         }
     }
 
     /** Called when the buffer of a stream is full, and drops elements. */
     public static void overflows(Object strategy) {
         StepNotes.note(Note.Kind.LOSS,
-                () -> "drops an element, because the buffer of a stream is full (" + Texts.kind(strategy) + ")");
+                () -> Clause.of("drops an element, because the buffer of a stream is full (%s)", Texts.kind(strategy)));
     }
 
     /**
@@ -111,7 +121,7 @@ public final class StoryAdvice {
                 return value;
             }
             boolean isDefault = value.origin().description().contains("reference.conf");
-            notes.add(isDefault ? Note.Kind.DEFAULT_SETTING : Note.Kind.SETTING, Long.toString(nanos), name);
+            notes.add(isDefault ? Note.Kind.DEFAULT_SETTING : Note.Kind.SETTING, Clause.value(nanos), name);
             return notes.isProlonged(name)
                     ? ConfigValueFactory.fromAnyRef(nanos * StepNotes.PROLONGATION / 1_000_000 + " ms")
                     : value;

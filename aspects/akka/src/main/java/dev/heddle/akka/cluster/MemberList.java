@@ -7,6 +7,7 @@ import akka.cluster.Cluster;
 import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import dev.heddle.system.cluster.ClusterMember;
 import dev.heddle.system.cluster.KnownMembers;
 import java.util.List;
 import java.util.function.Function;
@@ -93,8 +94,8 @@ public final class MemberList implements KnownMembers {
     }
 
     @Override
-    public List<String> describe() {
-        return isEmpty() ? List.of() : members().map(member -> names.apply(member.address()) + " " + member.status()
-                + (state.getUnreachable().contains(member) ? " unreachable" : "")).toList();
+    public List<ClusterMember> all() {
+        return isEmpty() ? List.of() : members().map(member -> new ClusterMember(names.apply(member.address()),
+                member.status().toString(), !state.getUnreachable().contains(member))).toList();
     }
 }

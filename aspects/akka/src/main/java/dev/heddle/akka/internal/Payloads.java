@@ -7,6 +7,7 @@ import akka.serialization.Serializer;
 import akka.serialization.Serializers;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.SimulatedThread;
@@ -59,12 +60,11 @@ public final class Payloads {
         return result.get();
     }
 
-    private static String failure(Serialized bytes, String name) {
-        return (runningVersion() == AppVersion.ONLY ? "" : "runs " + runningVersion().words() + ", which ")
-                + "cannot deserialize " + name
-                + (bytes.writer() == AppVersion.ONLY ? "" : " from " + bytes.writer().words())
-                + " (serializer " + bytes.serializer()
-                + (bytes.manifest().isEmpty() ? "" : ", manifest " + bytes.manifest()) + ")";
+    private static Clause failure(Serialized bytes, String name) {
+        return Clause.of("%scannot deserialize %s%s (serializer %s%s)",
+                runningVersion() == AppVersion.ONLY ? "" : Clause.of("runs %s, which ", runningVersion().words()), name,
+                bytes.writer() == AppVersion.ONLY ? "" : Clause.of(" from %s", bytes.writer().words()),
+                bytes.serializer(), bytes.manifest().isEmpty() ? "" : Clause.of(", manifest %s", bytes.manifest()));
     }
 
     private static Object dereference(Unserialized reference) {

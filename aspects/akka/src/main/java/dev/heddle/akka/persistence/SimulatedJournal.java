@@ -27,6 +27,7 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.internal.Payloads;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.jvm.machine.ClockCalls;
 import dev.heddle.system.journal.Database.Entity;
@@ -69,7 +70,7 @@ final class SimulatedJournal extends AddressRef {
             Runnable arrives = () -> write(batch, writes);
             Consumer<Throwable> fails = cause -> fail(batch, writes, cause);
             if (writes.stream().anyMatch(AtomicWrite.class::isInstance)) {
-                database.persist("persist " + text(writes), arrives, fails);
+                database.persist(TaskKind.PERSIST.label(text(writes)), arrives, fails);
             } else {
                 database.request("defer", arrives, fails);
             }

@@ -8,6 +8,7 @@ import akka.persistence.state.scaladsl.DurableStateUpdateStore;
 import akka.persistence.state.scaladsl.GetObjectResult;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.internal.Payloads;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.system.journal.Database.Entity;
 import dev.heddle.system.journal.StoredObject;
@@ -42,7 +43,7 @@ final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableS
 
     @Override
     public Future<Done> upsertObject(String persistenceId, long revision, Object value, String tag) {
-        return update("persist state " + ObjectText.of(value), persistenceId, revision,
+        return update(TaskKind.PERSIST.label("state " + ObjectText.of(value)), persistenceId, revision,
                 () -> Payloads.serialized(system, value));
     }
 

@@ -28,6 +28,7 @@ import dev.heddle.system.cluster.DowningDecision;
 import dev.heddle.system.cluster.NodeAddresses;
 import dev.heddle.system.cluster.ProcessWire;
 import dev.heddle.system.cluster.SystemAddress;
+import dev.heddle.system.cluster.UniqueActor;
 import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.process.ArrivedCommand;
 import dev.heddle.system.process.ClientMessages;
@@ -76,9 +77,9 @@ final class NodeHost extends RemotingHost
     /**
      * A running actor.
      *
-     * @param unique the name of a singleton or an entity, of which the cluster should run only one; otherwise empty
+     * @param unique null unless the actor is a singleton or an entity
      */
-    private record Running(ActorIdentity actor, String unique) {}
+    private record Running(ActorIdentity actor, UniqueActor unique) {}
 
     NodeHost(NodeConfigs configs, ProcessHost host, Definition definition) {
         super(host.process(), definition.messageText, definition.corruptions);
@@ -233,11 +234,10 @@ final class NodeHost extends RemotingHost
         String path = pathOf(cell);
         // A manager has a second child, whose class is nested in its own.
         boolean singleton = parentType.equals(SINGLETON_MANAGER) && !type.startsWith(SINGLETON_MANAGER);
-        String unique = parentType.equals(SHARD) ? ClusterView.ENTITY + entity(path)
-                : singleton ? ClusterView.SINGLETON + singleton(path)
-                        : "";
+        UniqueActor unique = parentType.equals(SHARD) ? new UniqueActor(UniqueActor.Kind.ENTITY, entity(path))
+                : singleton ? new UniqueActor(UniqueActor.Kind.SINGLETON, singleton(path)) : null;
         boolean application = type.equals(TYPED_ACTOR)
-                ? (path + "/").startsWith(USER) || !unique.isEmpty() || started.contains(cell.self())
+                ? (path + "/").startsWith(USER) || unique != null || started.contains(cell.self())
                         || parent != null && mailbox(parent).actor().isApplication()
                 : !type.startsWith("akka.");
         String name = nameOf(name(), systems.prefix(cell.system().name()), path);
@@ -246,8 +246,8 @@ final class NodeHost extends RemotingHost
         boolean showsState = application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length();
         // Sharding has singletons and children of its own, but the application's may be wrapped in Akka's actors.
         boolean own = application || path.startsWith(USER) || parentType.equals(SHARD) && type.startsWith(WRAPPERS);
-        if (showsState || own && !unique.isEmpty()) {
-            actors.add(new Running(actor, own ? unique : ""));
+        if (showsState || own && unique != null) {
+            actors.add(new Running(actor, own ? unique : null));
         }
         return actor;
     }
@@ -335,9 +335,9 @@ final class NodeHost extends RemotingHost
     @Override
     public ClusterView view() {
         actors.removeIf(running -> running.actor.cell().isTerminated());
-        List<String> unique = new ArrayList<>();
+        List<UniqueActor> unique = new ArrayList<>();
         for (Running running : actors) {
-            if (!running.unique.isEmpty()) {
+            if (running.unique != null) {
                 unique.add(running.unique);
             }
         }

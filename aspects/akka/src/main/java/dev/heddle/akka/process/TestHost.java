@@ -12,6 +12,7 @@ import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.suite.TestProgram;
@@ -159,12 +160,12 @@ public final class TestHost extends RemotingHost {
         if (message instanceof StopChild stop && stop.child() instanceof ActorRefWithCell child) {
             sends(child.underlying(), new Terminate());
         } else if (message instanceof Terminate && !program.place(new Throwable().getStackTrace()).isEmpty()) {
-            notes.add(Note.Kind.ACTION, "stops " + name(receiver), name(receiver));
+            notes.add(Note.Kind.ACTION, Clause.of(Clause.Type.STOP, "stops %s", name(receiver)), name(receiver));
         } else if (!(message instanceof SystemMessage)
                 && !(receiver instanceof ActorCell cell && cell.dispatcher() instanceof Dispatcher)
                 && (pathOf(receiver).startsWith(USER) || pathOf(receiver).startsWith(PROBE))) {
             String text = SimulatedJvm.withoutEffect(() -> texts().text(snapshot(message)));
-            notes.add(Note.Kind.ACTION, "sends " + text + " to " + name(receiver), name(receiver));
+            notes.add(Note.Kind.ACTION, Clause.send(text, name(receiver)), name(receiver));
         }
     }
 }

@@ -6,6 +6,7 @@ import akka.actor.TimerSchedulerImpl;
 import dev.heddle.akka.persistence.PersistenceMessages;
 import dev.heddle.api.internal.Hooks;
 import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.schedule.StableText;
 import java.lang.reflect.Field;
@@ -125,7 +126,7 @@ public final class Texts {
         } else if (message instanceof FSM.Timer fsm) {
             return fsm.name();
         } else if (message instanceof ReceiveTimeout) {
-            return "ReceiveTimeout";
+            return TimerKind.RECEIVE_TIMEOUT.label();
         }
         return message.getClass().getName().equals(STATE_TIMEOUT) ? "StateTimeout" : state(message);
     }
@@ -156,7 +157,7 @@ public final class Texts {
     public String timer(Class<?> body) {
         String name = body.getName();
         if (endsAsk(body)) {
-            return "AskTimeout";
+            return TimerKind.ASK_TIMEOUT.label();
         }
         int lambda = name.indexOf("$$Lambda");
         String type = lambda < 0 ? name : name.substring(0, lambda);

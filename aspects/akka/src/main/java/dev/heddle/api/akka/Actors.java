@@ -14,6 +14,8 @@ import dev.heddle.api.internal.Definition;
 import dev.heddle.api.internal.ReadStates;
 import dev.heddle.api.internal.http.HttpEndpoint;
 import dev.heddle.api.service.HttpService;
+import dev.heddle.harness.invariant.ReadValue;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.system.cluster.ClusterView;
 import dev.heddle.system.cluster.MajoritySurvives;
 import dev.heddle.system.cluster.Reunited;
@@ -105,7 +107,7 @@ public final class Actors {
      */
     public static List<String> entities(States states) {
         ReadStates reading = (ReadStates) states;
-        return reading.read("entities", reading.members(ClusterView.class).values().stream()
+        return reading.read(Clause.value("entities"), reading.members(ClusterView.class).values().stream()
                 .flatMap(view -> view.entities().stream()).sorted().toList());
     }
 
@@ -118,7 +120,7 @@ public final class Actors {
         Map<ClassLoader, Set<Object>> values = new HashMap<>();
         reading.members(ClusterView.class).forEach((node, view) -> values
                 .computeIfAbsent(view.loader(), loader -> new HashSet<>())
-                .add(reading.read("data on " + node, view.distributedData())));
+                .add(reading.read(ReadValue.of(Clause.of("data on %s", node), node), view.distributedData())));
         if (values.size() > 1) {
             reading.notCovered("dataConverges did not compare nodes that ran different versions or programs");
         }

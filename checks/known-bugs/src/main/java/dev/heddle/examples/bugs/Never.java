@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import java.util.List;
 
 /** An invariant that is violated if any actor, supervised or not, throws an exception of the given type. */
@@ -20,7 +21,7 @@ record Never(Class<? extends Throwable> type) implements Invariant {
             return failure == null || !type.isInstance(failure.cause())
                     ? null
                     : Violation.of(
-                            id(), List.of(cluster.name(failure.node())), String.valueOf(failure.cause().getMessage()));
+                            id(), List.of(cluster.name(failure.node())), Clause.value(failure.cause().getMessage()));
         };
     }
 }

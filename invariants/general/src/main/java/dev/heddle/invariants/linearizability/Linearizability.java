@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.invariants.linearizability.Answers.Meaning;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
 import java.util.BitSet;
@@ -198,8 +199,9 @@ public final class Linearizability<S> implements Invariant {
 
         private Violation violation(Cluster cluster, ClientEvent event, Tracked operation) {
             String part = model.spec().part(operation.invoked.command());
-            return Violation.of(ID, List.of(cluster.name(event.node())), "no order of the operations"
-                    + (part.isEmpty() ? "" : " on " + part) + " explains the answers: " + operation.part.conflict());
+            return Violation.of(ID, List.of(cluster.name(event.node())),
+                    Clause.of("no order of the operations%s explains the answers: %s",
+                            part.isEmpty() ? "" : Clause.of(" on %s", part), operation.part.conflict()));
         }
     }
 }

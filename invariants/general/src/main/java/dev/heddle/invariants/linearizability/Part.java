@@ -1,5 +1,6 @@
 package dev.heddle.invariants.linearizability;
 
+import dev.heddle.harness.log.Clause;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
 import dev.heddle.invariants.linearizability.OperationHistory.Entry;
 import java.util.List;
@@ -90,15 +91,16 @@ final class Part<S> {
      * Returns a line that explains why there is no valid order: the conflicting operations with their start and end
      * times, which only show the order of events.
      */
-    String conflict() {
+    Clause conflict() {
         List<Operation> conflict = minimalConflict();
         List<Integer> times =
                 conflict.stream().flatMap(o -> Stream.of(o.invokedAt(), o.answeredAt())).sorted().toList();
         int others = history.answered().size() - conflict.size();
-        return conflict.stream()
+        String operations = conflict.stream()
                 .map(o -> o.client() + " " + o.command() + " -> " + o.answer().text()
                         + " [" + (times.indexOf(o.invokedAt()) + 1) + "-" + (times.indexOf(o.answeredAt()) + 1) + "]")
-                .collect(Collectors.joining(", ", "", others == 0 ? "" : "; " + others + " more answered"));
+                .collect(Collectors.joining(", "));
+        return others == 0 ? Clause.value(operations) : Clause.of("%s; %s more answered", operations, others);
     }
 
     /**

@@ -80,10 +80,12 @@ record Convergence(Duration stays) implements Invariant {
                 return Violation.of(ID, leader < 0 ? List.of() : List.of(cluster.name(leader)),
                         "no leader stays although a majority is connected; "
                                 + (leader < 0 ? "now there is none" : "now it is " + cluster.name(leader))
-                                + ", in term " + term);
+                                + ", in term " + term)
+                        .showing(RaftView.LEADER, RaftView.TERM);
             }
             return leader < 0
                     ? Violation.of(ID, List.of(), "there is no leader after faults have stopped")
+                            .showing(RaftView.LEADER)
                     : missing(cluster, leader, (RaftView) cluster.view(leader));
         }
 
@@ -105,7 +107,8 @@ record Convergence(Duration stays) implements Invariant {
         if (!commits(cluster, view)) {
             return Violation.of(ID, List.of(name), name + ", leader of term " + view.term()
                     + ", commits nothing of its term after faults have stopped: its commit index is "
-                    + view.commitIndex() + ", its log ends at " + view.log().lastIndex());
+                    + view.commitIndex() + ", its log ends at " + view.log().lastIndex())
+                    .showing(RaftView.LEADER, RaftView.TERM, RaftView.LOG);
         }
         return straggler(cluster, leader, view);
     }
@@ -182,7 +185,7 @@ record Convergence(Duration stays) implements Invariant {
                 return Violation.of(ID, List.of(cluster.name(leader), name), name + " does not follow "
                         + cluster.name(leader) + " after faults have stopped: it is in term " + view.term()
                         + " and has committed up to " + view.commitIndex() + ", the leader in term " + led.term()
-                        + " up to " + led.commitIndex());
+                        + " up to " + led.commitIndex()).showing(RaftView.LEADER, RaftView.TERM);
             }
         }
         return null;

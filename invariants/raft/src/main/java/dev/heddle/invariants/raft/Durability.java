@@ -149,7 +149,8 @@ final class Durability extends RaftProperty {
             }
             String name = cluster.name(event.node());
             return new Violation(ID, List.of(name), "beyond-log", name + " told " + event.client()
-                    + " that its command is committed at index " + index + ", its log ends at " + log.lastIndex());
+                    + " that its command is committed at index " + index + ", its log ends at " + log.lastIndex())
+                    .showing(RaftView.LOG);
         } else if (index < log.firstIndex() || isKnown(index, log)) {
             return null;
         }
@@ -198,7 +199,8 @@ final class Durability extends RaftProperty {
         String name = cluster.name(node);
         if (view.leader() && view.term() > promise.seenIn) {
             return new Violation(ID, names(cluster, node, promise.answer.node()), "leader",
-                    name + ", leader of term " + view.term() + ", lacks " + promise.text(cluster));
+                    name + ", leader of term " + view.term() + ", lacks " + promise.text(cluster))
+                    .showing(RaftView.LEADER, RaftView.TERM);
         }
         int voters = members == null ? cluster.size() : members.size();
         int lacking = promise.lacking.cardinality();

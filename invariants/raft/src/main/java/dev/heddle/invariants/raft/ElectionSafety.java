@@ -36,6 +36,7 @@ final class ElectionSafety extends RaftProperty {
         lastLed[node] = term;
         Integer leader = leaders.putIfAbsent(term, node);
         return leader == null || leader == node ? null : Violation.of(ID, names(cluster, leader, node),
-                cluster.name(leader) + " and " + cluster.name(node) + " were both elected in term " + term);
+                cluster.name(leader) + " and " + cluster.name(node) + " were both elected in term " + term)
+                .showing(RaftView.TERM);
     }
 }

@@ -143,6 +143,7 @@ final class LeaderCompleteness extends RaftProperty {
         return Violation.of(ID, names(cluster, leadership.node, committer),
                 leader + ", leader of term " + leadership.term + "," + instead + " lacks " + committed.text(index)
                         + " at index " + index + ", which " + cluster.name(committer)
-                        + " had committed in term " + committed.seenIn(index));
+                        + " had committed in term " + committed.seenIn(index))
+                .showing(RaftView.LEADER, RaftView.TERM);
     }
 }

@@ -108,7 +108,7 @@ final class LogMatching extends RaftProperty {
         return Violation.of(ID, List.of(node, other), "the logs of " + node + " and " + other
                 + " both have an entry of term " + log.termAt(index) + " at index " + index
                 + ", but at index " + differing + " " + node + " has " + text(log, differing)
-                + " and " + other + " has " + text(otherLog, differing));
+                + " and " + other + " has " + text(otherLog, differing)).showing(RaftView.LOG, RaftView.TERM);
     }
 
     private static String text(RaftLog log, long index) {
@@ -126,6 +126,7 @@ final class LogMatching extends RaftProperty {
         String has = Logs.text(log, index)
                 + (other.command() ? "" : " behind an entry of term " + termBefore(log, index));
         return Violation.of(ID, List.of(name, otherName), name + " has " + has + " at index " + index + ", where "
-                + otherName + " had " + had + " before: term " + log.termAt(index) + " has one entry there");
+                + otherName + " had " + had + " before: term " + log.termAt(index) + " has one entry there")
+                .showing(RaftView.TERM);
     }
 }

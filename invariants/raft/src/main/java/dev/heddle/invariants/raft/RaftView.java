@@ -10,6 +10,11 @@ import java.util.Set;
  * current value.
  */
 public interface RaftView extends NodeView {
+    /** The names of the {@linkplain #fields fields} whose changes explain violations, if the view has them. */
+    String TERM = "term";
+    String LEADER = "leader";
+    String LOG = "log";
+
     /** Returns the latest term the server has seen; never negative. */
     long term();
 

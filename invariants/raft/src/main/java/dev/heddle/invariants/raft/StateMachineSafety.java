@@ -74,7 +74,7 @@ final class StateMachineSafety extends RaftProperty {
         int first = committed.committer(index);
         return new Violation(ID, names(cluster, first, node), "snapshot", cluster.name(first) + " committed "
                 + committed.text(index) + " at index " + index + ", " + cluster.name(node)
-                + " has a snapshot that ends there in term " + term);
+                + " has a snapshot that ends there in term " + term).showing(RaftView.TERM);
     }
 
     /** Compares the state machine with those of servers that had applied entries up to the same index. */

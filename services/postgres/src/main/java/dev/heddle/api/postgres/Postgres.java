@@ -6,6 +6,7 @@ import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.postgres.DatabaseSetup;
 import dev.heddle.postgres.PostgresServer;
@@ -131,7 +132,7 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
 
     /** Returns the {@link #rows} of a query in another database of this server, which a script has created. */
     public List<List<Object>> rowsIn(String database, String query) {
-        return ReadStates.queried("the result of " + query, running().reader().rows(database, query));
+        return ReadStates.queried(Clause.of("the result of %s", query), running().reader().rows(database, query));
     }
 
     private PostgresServer running() {

@@ -30,7 +30,7 @@ public final class ClassPathOption {
         for (String part : given) {
             try {
                 List<Path> entries = TargetClassPath.parseClassPath(part);
-                TargetClassPath.requireUsable(entries);
+                TargetClassPath.requireUsable(entries, "class path");
                 if (entries.isEmpty()) {
                     throw new UsageException("--classpath: there is no jar in '" + part
                             + "'; name the jars and folders of your scenario and its libraries");

@@ -1,0 +1,60 @@
+package dev.heddle.harness.event;
+
+/**
+ * The kinds of task that Heddle creates, with their labels in schedules. A label is part of the schedule format, so
+ * changing one invalidates saved schedules. Explanations have their own words for each kind.
+ */
+public enum TaskKind {
+    /** The start of an actor or a thread. */
+    START("start"),
+    RESTART("restart"),
+    DEATH_WATCH("death-watch"),
+    SUPERVISION("supervision"),
+    /** A task that was submitted to a pool. */
+    FUTURE("Future"),
+    /** The continuation of a thread that has waited. */
+    RESUME("resume"),
+    /** The continuation of preempted code. The subject is its source location. */
+    RESUME_AT("resume at "),
+    /** The completion of an asynchronous call to a stand-in. The subject is the call. */
+    CALLBACK("callback of "),
+    /** A statement on its way to a database, and its result on the way back. The subject is its summary. */
+    SQL("sql "),
+    SQL_RESULT("result of "),
+    /** A write to a journal. The subject is the data. */
+    PERSIST("persist "),
+    /** Any other task. The subject is its whole label. */
+    OTHER("");
+
+    private static final TaskKind[] ALL = values();
+
+    private final String keyword;
+
+    TaskKind(String keyword) {
+        this.keyword = keyword;
+    }
+
+    /** Returns the kind of the task that has a label. */
+    static TaskKind of(String label) {
+        for (TaskKind kind : ALL) {
+            if (kind.keyword.endsWith(" ") ? label.startsWith(kind.keyword) : label.equals(kind.keyword)) {
+                return kind;
+            }
+        }
+        return OTHER;
+    }
+
+    /** Returns the label of a task that has no subject. */
+    public String label() {
+        return keyword;
+    }
+
+    public String label(String subject) {
+        return keyword + subject;
+    }
+
+    /** Returns the subject in a label of this kind. */
+    public String subject(String label) {
+        return label.substring(keyword.length());
+    }
+}

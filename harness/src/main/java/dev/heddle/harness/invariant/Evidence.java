@@ -1,0 +1,32 @@
+package dev.heddle.harness.invariant;
+
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.secret.Secrets;
+import java.util.List;
+
+/**
+ * The facts behind a violation's description. An explanation selects the steps that concern them.
+ *
+ * @param values the names of the fields and the values that show the violation
+ * @param subjects the values that were lost, duplicated or otherwise mishandled
+ * @param operation the number of the client's operation that has no answer, or -1
+ */
+public record Evidence(List<String> values, List<String> subjects, int operation) {
+    public static final Evidence NONE = new Evidence(List.of(), List.of(), -1);
+
+    public Evidence {
+        values = values.stream().map(StableText::of).map(Secrets::mask).toList();
+        subjects = subjects.stream().map(Secrets::mask).toList();
+    }
+
+    /** Returns the values and subjects of a description. */
+    public static Evidence in(Clause description) {
+        return new Evidence(description.values(), description.subjects(), -1);
+    }
+
+    /** Returns true if a name or value occurs within one of the values. */
+    public boolean mentions(String part) {
+        return values.stream().anyMatch(value -> value.contains(part));
+    }
+}
