@@ -133,6 +133,11 @@ public final class PartitionFault {
         }
 
         @Override
+        public boolean isRepair() {
+            return true;
+        }
+
+        @Override
         public String words(UnaryOperator<String> shown) {
             return "the link " + from + " -> " + to + " is healed";
         }
@@ -158,6 +163,11 @@ public final class PartitionFault {
         @Override
         public String line() {
             return "heal all";
+        }
+
+        @Override
+        public boolean isRepair() {
+            return true;
         }
 
         @Override

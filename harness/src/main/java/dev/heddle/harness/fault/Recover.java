@@ -37,6 +37,11 @@ public record Recover(String node) implements NodeAction {
     }
 
     @Override
+    public boolean isRepair() {
+        return true;
+    }
+
+    @Override
     public String words(UnaryOperator<String> shown) {
         return node + " restarts";
     }

@@ -1,8 +1,6 @@
 package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.event.At;
-import dev.heddle.harness.fault.PartitionFault;
-import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
@@ -43,14 +41,9 @@ final class FindCauses {
     /** Returns the kinds of fault in a schedule, as in {@code after crash, partition}. */
     static String faults(Schedule schedule) {
         String kinds = schedule.events().stream().filter(FindCauses::isFault).map(At::plain)
-                .filter(event -> !isRepair(event)).map(Event::keyword).distinct().sorted()
+                .filter(event -> !event.isRepair()).map(Event::keyword).distinct().sorted()
                 .collect(Collectors.joining(", "));
         return kinds.isEmpty() ? "without faults" : "after " + kinds;
-    }
-
-    private static boolean isRepair(Event event) {
-        return event instanceof Recover || event instanceof PartitionFault.Heal
-                || event instanceof PartitionFault.HealAll;
     }
 
     /** Returns true for a fault. A schedule lists a fault within a delivery only if that fault has happened. */

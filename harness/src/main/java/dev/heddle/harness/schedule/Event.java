@@ -70,6 +70,11 @@ public interface Event {
         return concerns(node) ? null : this;
     }
 
+    /** Returns true if this event restarts a node or reconnects a link. */
+    default boolean isRepair() {
+        return false;
+    }
+
     /** Returns true if this event ends the fault that an earlier event began. */
     default boolean ends(Event earlier) {
         return false;

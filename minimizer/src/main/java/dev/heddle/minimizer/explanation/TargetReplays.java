@@ -38,7 +38,7 @@ record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Re
         return run(schedule, replay, listener) instanceof Outcome.Passed && coordinator.undecided().isEmpty()
                 && coordinator.world().readiness().reached() && coordinator.end() != ExecutionEnd.DELIVERY_LIMIT
                 && replay.skipped().stream().map(number -> At.plain(schedule.events().get(number - 1)))
-                        .allMatch(event -> !EventShape.external(event) || event.line().matches("(recover|heal) .*"));
+                        .allMatch(event -> !EventShape.external(event) || event.isRepair());
     }
 
     @Override

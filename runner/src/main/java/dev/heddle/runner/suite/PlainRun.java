@@ -52,7 +52,7 @@ final class PlainRun {
     static final String BUSY = "(busy)";
 
     /** The name of a result that exists if the tests have not begun, or were stopped. Its lines are the reason. */
-    static final String NOT_RUN = "(not run)";
+    static final String NOT_RUN = "(not-run)";
 
     private static final int BUSY_POLLS = 100;
 

@@ -45,7 +45,36 @@ import org.junit.jupiter.api.io.TempDir;
 class TextIsOutputTest {
     /** The classes that may match on words, each with the text that it reads. */
     private static final Map<String, String> READERS = Map.ofEntries(
-            entry("LibraryLog", "the log lines of Akka and Kafka"));
+            entry("ApplicationLog", "the application's output"),
+            entry("Aspects", "the weaver's XML"),
+            entry("FailureReports", "the exceptions of Akka"),
+            entry("LibraryLog", "the log lines of Akka and Kafka"),
+            entry("MainClass", "the user's source code"),
+            entry("PlatformEngine", "the errors of the JDK's service loader"),
+            entry("SecretScanner", "the application's values"),
+            entry("Segment", "HTTP"),
+            entry("SqlNotes", "the command tags of PostgreSQL"),
+            entry("SqlText", "SQL"),
+            entry("StableText", "the exceptions of the JVM"),
+            entry("TestFailure", "the messages of assertion libraries"),
+            entry("TestRunner", "the stack traces of other Maven plugins"),
+            // The other classes parse the keywords of Heddle's formats, which are not messages.
+            entry("Corrupt", "schedule files"),
+            entry("Crash", "schedule files"),
+            entry("CrashPoint", "schedule files"),
+            entry("ExistingTestsMojo", "schedule files"),
+            entry("HttpCommand", "schedule files"),
+            entry("Postpone", "schedule files"),
+            entry("ScheduleFormat", "schedule files"),
+            entry("ScheduleOrigin", "schedule files"),
+            entry("SessionPlan", "schedule files"),
+            entry("ThrowFault", "schedule files"),
+            entry("EventParser", "events that the user types in the debugger"),
+            entry("CampaignState", "the state file of a joined campaign"),
+            entry("KnownFlaky", "the list of known flaky tests"),
+            entry("TraceComparison", "the hash files of an audit"),
+            entry("CommandLine", "the line prefixes of a child JVM"),
+            entry("FreshJvm", "the line prefixes of a child JVM"));
 
     private static final Set<String> MATCHING_METHODS = Set.of("startsWith", "endsWith", "contains", "matches",
             "replace", "replaceAll", "replaceFirst", "split", "equals", "equalsIgnoreCase", "indexOf", "lastIndexOf",
