@@ -107,7 +107,7 @@ public final class Secrets {
     }
 
     /** Returns a masked text as it would be masked outside of a command or an option. */
-    public static String withoutNumbers(String text) {
+    static String withoutNumbers(String text) {
         return NUMBERED.matcher(text).replaceAll(MASKED);
     }
 

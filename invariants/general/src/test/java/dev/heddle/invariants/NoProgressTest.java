@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
@@ -33,7 +34,7 @@ class NoProgressTest {
         assertNull(monitor.afterStep(cluster, 0));
         assertTrue(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, false));
-        assertEquals(Violation.of("no-progress", nodes, detail), monitor.atEnd(cluster, true));
+        assertEquals(Violation.of("no-progress", nodes, detail), monitor.atEnd(cluster, true).with(Evidence.NONE));
     }
 
     @Test
@@ -49,6 +50,7 @@ class NoProgressTest {
         told(1, "c2", "wait");
         assertUnmet(List.of("n2"),
                 "c2 sent put 1 to n2 and was not answered as promised, although no fault happened");
+        assertEquals(1, monitor.atEnd(cluster, true).evidence().operation());
         told(1, "c2", "ok");
         settled();
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
@@ -47,7 +48,7 @@ class LinearizabilityTest {
         events.add(new ClientEvent.Answered(operation, "c" + operation, 1, answer));
         Violation violation = checkHistory();
         assertNotNull(violation, "missed");
-        assertEquals(new Violation("linearizability", List.of("n2"), "", detail), violation);
+        assertEquals(new Violation("linearizability", List.of("n2"), "", detail), violation.with(Evidence.NONE));
     }
 
     private Violation checkHistory() {

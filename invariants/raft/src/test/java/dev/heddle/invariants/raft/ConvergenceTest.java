@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
@@ -40,7 +41,9 @@ class ConvergenceTest {
         assertNull(monitor.afterStep(cluster, 0));
         assertTrue(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, false));
-        assertEquals(Violation.of("convergence", nodes, detail), monitor.atEnd(cluster, true));
+        Violation violation = monitor.atEnd(cluster, true);
+        assertEquals(Violation.of("convergence", nodes, detail), violation.with(Evidence.NONE));
+        assertTrue(violation.evidence().mentions(RaftView.LEADER));
     }
 
     private static PlainView in(long term, long committed) {
