@@ -17,6 +17,11 @@ public interface Event {
     /** Returns the event's line in a schedule, without a line break. */
     String line();
 
+    /** Returns the keyword with which the event's line begins. */
+    default String keyword() {
+        return line().split(" ", 2)[0];
+    }
+
     /**
      * Returns a readable sentence, without a full stop.
      *
@@ -63,6 +68,11 @@ public interface Event {
     /** Returns this event with the node removed, or null if the event cannot do without the node. */
     default Event withoutNode(String node) {
         return concerns(node) ? null : this;
+    }
+
+    /** Returns true if this event restarts a node or reconnects a link. */
+    default boolean isRepair() {
+        return false;
     }
 
     /** Returns true if this event ends the fault that an earlier event began. */
