@@ -70,7 +70,6 @@ class TextIsOutputTest {
             entry("SessionPlan", "schedule files"),
             entry("ThrowFault", "schedule files"),
             entry("EventParser", "events that the user types in the debugger"),
-            entry("CampaignState", "the state file of a joined campaign"),
             entry("KnownFlaky", "the list of known flaky tests"),
             entry("TraceComparison", "the hash files of an audit"),
             entry("CommandLine", "the line prefixes of a child JVM"),
