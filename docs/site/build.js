@@ -42,10 +42,10 @@ function stage(page, published) {
 }
 
 function writeJavadoc() {
-  run('mvn', ['-B', '-q', '-Dmaven.test.skip', '-pl', 'aspects/akka,aspects/pekko,kafka,services/postgres',
+  run('mvn', ['-B', '-q', '-Dmaven.test.skip', '-pl', 'aspects/akka,aspects/pekko,services/kafka,services/postgres',
     '-am', 'package',
     'dependency:build-classpath', '-Dmdep.outputFile=target/class-path.txt'])
-  const classPath = ['aspects/akka', 'aspects/pekko', 'kafka', 'services/postgres', 'tools/junit']
+  const classPath = ['aspects/akka', 'aspects/pekko', 'services/kafka', 'services/postgres', 'tools/junit']
     .flatMap(module => [`${module}/target/classes`, read(`${module}/target/class-path.txt`)])
   const files = API_SOURCES.flatMap(folder => filesBelow(folder, '.java'))
     .filter(file => API_PACKAGES.some(name => read(file).includes(`package dev.heddle${name};`)))

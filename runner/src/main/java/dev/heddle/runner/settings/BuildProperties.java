@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
@@ -44,7 +45,10 @@ public final class BuildProperties {
         Properties file = junitFile();
         requireKnown(file.stringPropertyNames());
         requireKnown(System.getProperties().stringPropertyNames());
-        SettingValues values = read(file::getProperty, Map.of()).overriddenBy(read(properties, System.getenv()));
+        // JUnit's lookup falls back to the file, whose values must not count as overrides.
+        UnaryOperator<String> given = name -> System.getProperty(name) == null
+                && Objects.equals(properties.apply(name), file.getProperty(name)) ? null : properties.apply(name);
+        SettingValues values = read(file::getProperty, Map.of()).overriddenBy(read(given, System.getenv()));
         for (Setting<?> setting : Settings.about(Setting.Topic.JVM)) {
             if (values.has(setting) && System.getProperty(setting.property()) == null) {
                 throw new UsageException(values.spelling(setting) + " has no effect here, because it applies to the"

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,6 +20,11 @@ import java.util.stream.Stream;
  * @param suite a number that all parts of the same module have in common
  */
 public record SuiteResults(int suite, Share share, List<TestVerdict> verdicts) {
+    public SuiteResults {
+        Objects.requireNonNull(share, "share");
+        verdicts = List.copyOf(verdicts);
+    }
+
     /** Returns true if a file is named like a file of results. */
     public static boolean isName(Path file) {
         return file.getFileName().toString().matches("tests-[0-9]+-of-[0-9]+\\.json");

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -15,6 +16,10 @@ import java.util.stream.Stream;
  */
 public record TestVerdict(
         String className, String test, Kind outcome, Executions executions, Reason reason, Saved files) {
+    public TestVerdict {
+        Stream.of(className, test, outcome, executions, reason).forEach(Objects::requireNonNull);
+    }
+
     /**
      * The reason for an outcome.
      *

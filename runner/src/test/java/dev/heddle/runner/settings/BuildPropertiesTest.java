@@ -117,6 +117,9 @@ class BuildPropertiesTest {
         try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, null)) {
             Thread.currentThread().setContextClassLoader(loader);
             assertEquals(3, BuildProperties.ofThisJvm(name -> null).get(Settings.ROUNDS));
+            Files.writeString(file, "heddle.executions=10");
+            assertFalse(BuildProperties.ofThisJvm(Map.of("heddle.executions", "10", "heddle.time", "1h")::get)
+                    .has(Settings.EXECUTIONS), "a time replaces the file's limit, although JUnit repeats that");
             Files.writeString(file, "heddle.ronds=3");
             assertEquals("unknown property -Dheddle.ronds; did you mean -Dheddle.rounds?",
                     refusal(() -> BuildProperties.ofThisJvm(name -> null)));

@@ -148,6 +148,13 @@ class MergeCommandTest {
     }
 
     @Test
+    void aMemberThatIsNullIsDamage() throws IOException {
+        Path part = onlyPart();
+        Files.writeString(part, Files.readString(part).replace("\"part\":", "\"part\":null,\"other\":"));
+        assertRefused("part-1-of-1.json is damaged");
+    }
+
+    @Test
     void aLinkAmongTheResultsIsNotWrittenThrough() throws IOException {
         Path victim = Files.writeString(folder.resolve("victim"), "mine");
         Path shares = Files.createDirectories(folder.resolve("shares"));

@@ -8,6 +8,8 @@ import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The result of {@code fuzz --share}, which {@code merge} reads from a {@link ResultFile}.
@@ -19,6 +21,7 @@ import java.util.List;
 public record PartFile(Share part, List<String> arguments, CampaignSettings settings, List<Long> finds, Tally tally) {
     /** @throws IllegalArgumentException if an argument could make {@code fuzz} read or write a file */
     public PartFile {
+        Stream.of(part, settings, tally).forEach(Objects::requireNonNull);
         // The command line would read an argument that begins with @ as the name of a file with more arguments.
         if (arguments.isEmpty() || !arguments.get(0).matches("[^-@\"'\\s].*") || !arguments.stream().skip(1)
                 .allMatch(
