@@ -38,6 +38,11 @@ public final class FutureCalls {
         return Optional.ofNullable(process.futures.read ? null : process.futures.first);
     }
 
+    /** Returns true if a future has caught such an exception, and Heddle cannot tell whether the process saw it. */
+    public static boolean mayHaveLost(SimulatedProcess process) {
+        return process.futures.read;
+    }
+
     @Intercept.BeforeBody({TASK + ".setException", FORK_JOIN + ".trySetThrown"})
     public static void beforeTaskFails(Object task, Throwable thrown) {
         if (SimulatedThread.current() != null && !((Future<?>) task).isCancelled()) {

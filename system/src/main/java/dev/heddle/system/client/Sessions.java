@@ -88,6 +88,10 @@ public final class Sessions {
         String name = client.node().name();
         port.remark(new Remark(Remark.Topic.REQUIRED, name, "no session of the client " + name + " reached a server and"
                 + " ran to its end; see where it waits or connects, or run more executions"));
+        if (FutureCalls.mayHaveLost(client)) {
+            port.remark(new Remark(Remark.Topic.SOUGHT, "an assertion of the client " + name + " that failed in a"
+                    + " future: Heddle cannot tell whether the client has read that future or another one"));
+        }
         FutureCalls.lostIn(client)
                 .ifPresent(thrown -> port.remark(new Remark(Remark.Topic.REQUIRED,
                         "an assertion of the client " + name + " failed in a future that nobody read, at "

@@ -100,6 +100,15 @@ final class Shoppers {
         });
     }
 
+    Scenario readsAnotherFailedFuture() {
+        return with(session -> {
+            int status = session.http().get("/200").status();
+            CompletableFuture.runAsync(() -> assertEquals(201, status));
+            Thread.sleep(1_000);
+            CompletableFuture.failedFuture(new IOException()).exceptionally(thrown -> null);
+        });
+    }
+
     Scenario thinksForLong() {
         return with(session -> {
             session.http().get("/200");

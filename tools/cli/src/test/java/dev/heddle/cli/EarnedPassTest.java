@@ -133,6 +133,12 @@ class EarnedPassTest {
     }
 
     @Test
+    void aPassNamesAnAssertionThatMayBeLost() {
+        expect("Shoppers#readsAnotherFailedFuture", "--executions 3", ExitCode.OK,
+                "not covered: an assertion of the client shopper that failed in a future");
+    }
+
+    @Test
     void aCommandWhoseHandlerThrowsIsNotHandled() {
         expect("Tills#alwaysThrows", "--executions 5 --skip-invariant no-uncaught-exception", ExitCode.USAGE,
                 "the application handled none of");
