@@ -64,6 +64,7 @@ final class AnnotatedExecution implements StepListener {
     private final Map<Clause, Integer> actions = new HashMap<>();
     private final BitSet ofServers = new BitSet();
     private final BitSet ofClients = new BitSet();
+    private final BitSet ofServices = new BitSet();
     private final BitSet toServices = new BitSet();
     private int clientEvents;
     private ExecutionRecord record;
@@ -115,6 +116,7 @@ final class AnnotatedExecution implements StepListener {
         List<Note> own = new ArrayList<>(world.log().notes().take());
         own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world));
         Node acting = world.acted() < 0 ? null : world.nodes().get(world.acted());
+        ofServices.set(size(), acting != null && acting.isService());
         ofClients.set(size(), acting != null && acting.isClient());
         if (acting != null
                 && (acting.isBlackBox() || action instanceof Pending step && step.receiver().isInBlackBox())) {
@@ -290,6 +292,15 @@ final class AnnotatedExecution implements StepListener {
     boolean callsService(int step) {
         Pending waking = cause(step) < 0 ? null : origin(event(cause(step))).created();
         return toServices.get(step) || waking != null && waking.isInternal() && waking.isServiceExchange();
+    }
+
+    /** Returns the node of a step or, for a step of a service, the node whose request has caused it. */
+    String caller(int step) {
+        int request = step;
+        while (ofServices.get(request) && cause(request) >= 0) {
+            request = cause(request);
+        }
+        return step(request).nodeName();
     }
 
     /** Returns true for a command or a fault. */

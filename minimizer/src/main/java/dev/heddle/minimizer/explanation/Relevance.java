@@ -218,7 +218,7 @@ final class Relevance {
             if (execution.event(step) instanceof Crash || execution.has(step, Kind.FAILED_CALL)) {
                 raise(lastWrites.getOrDefault(node, -1), 1);
             } else if (variables(step, Kind.WRITE).stream().anyMatch(about -> about.startsWith(Note.TABLE))) {
-                lastWrites.put(node, step);
+                lastWrites.put(execution.caller(step), step);
             }
         }
     }

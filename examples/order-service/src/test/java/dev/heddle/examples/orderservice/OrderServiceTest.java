@@ -18,9 +18,9 @@ class OrderServiceTest {
     /** These stories take minutes, so the test runs only with {@code -Dtest.tier=story}. */
     @ParameterizedTest
     @Tag("story")
-    @CsvSource({"fire-and-forget, never published", "early-commit, never processed", "random-id, processed twice",
-        "renamed-field, produces null"})
-    void aMistakeHasItsStory(String bug, String fact) throws Exception {
-        FINDS.tells(bug, fact);
+    @CsvSource({"fire-and-forget, never published; pekko_projection_offset_store", "early-commit, never processed",
+        "random-id, processed twice", "renamed-field, produces null"})
+    void aMistakeHasItsStory(String bug, String facts) throws Exception {
+        FINDS.tells(bug, facts.split("; "));
     }
 }
