@@ -18,6 +18,7 @@ public final class StepNotes {
     public static int takers;
 
     private final List<Supplier<Note>> notes = new ArrayList<>();
+    private final QueuedRequests queuedRequests = new QueuedRequests();
     private Supplier<Note.Site> sites = () -> Note.Site.NONE;
     private ObjIntConsumer<boolean[]> branches = (flags, probe) -> {};
     private boolean wanted;
@@ -63,6 +64,11 @@ public final class StepNotes {
         wanted = areWanted;
         prolonged = setting;
         notes.clear();
+        queuedRequests.clear();
+    }
+
+    public QueuedRequests queuedRequests() {
+        return queuedRequests;
     }
 
     public boolean areWanted() {

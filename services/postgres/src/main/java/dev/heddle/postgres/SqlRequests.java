@@ -108,8 +108,8 @@ final class SqlRequests implements Wiretap {
     }
 
     private SqlStatement named(String name, ByteBuffer bind) {
-        return new SqlStatement(prepared.computeIfAbsent(name, bySql -> new ParsedSql("EXECUTE " + name)), bind, batch,
-                site);
+        ParsedSql parsed = prepared.computeIfAbsent(name, bySql -> new ParsedSql("EXECUTE " + name));
+        return new SqlStatement(parsed, bind, batch, notes.queuedRequests().peek(parsed.sql, site));
     }
 
     private SqlStatement portal(WireMessage message) {
@@ -120,7 +120,8 @@ final class SqlRequests implements Wiretap {
     }
 
     private void execute(SqlStatement statement) {
-        open.add(statement);
+        open.add(new SqlStatement(statement.parsed(), statement.bind(), statement.batch(),
+                notes.queuedRequests().sent(statement.parsed().sql, site)));
         request = TaskKind.SQL.label(statement.parsed().summary);
     }
 
