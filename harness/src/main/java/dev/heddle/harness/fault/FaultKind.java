@@ -10,16 +10,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A fault that can be switched on. {@link Faults} lists all of them. */
+/** A fault that can be switched on. It is configured only in its declaration, and {@link Faults} lists it. */
 public final class FaultKind {
     private final String id;
     private final List<Verb> verbs;
     private final List<Move> moves;
-    private final List<Impairment> impairments;
-    private final Set<NetworkKind> networks;
-    private final FaultKind cause;
-    private final Severity severity;
-    private final Predicate<World> hasSubject;
+    private List<Impairment> impairments = List.of();
+    private Set<NetworkKind> networks = EnumSet.allOf(NetworkKind.class);
+    private FaultKind drawnWith = this;
+    private Severity severity = Severity.COMMON;
+    private Predicate<World> hasSubject = world -> true;
 
     /** The group that decides which options switch a fault on. */
     private enum Severity {
@@ -39,25 +39,14 @@ public final class FaultKind {
      * @param moves the moves that cause the fault
      */
     FaultKind(String id, List<Verb> verbs, List<Move> moves) {
-        this(id, verbs, moves, List.of(), EnumSet.allOf(NetworkKind.class), null, Severity.COMMON, world -> true);
+        this.id = id;
+        this.verbs = List.copyOf(verbs);
+        this.moves = List.copyOf(moves);
     }
 
     /** Creates a fault with one kind of event line and one move. */
     FaultKind(String id, Verb verb, Move move) {
         this(id, List.of(verb), List.of(move));
-    }
-
-    private FaultKind(
-            String id, List<Verb> verbs, List<Move> moves, List<Impairment> impairments, Set<NetworkKind> networks,
-            FaultKind cause, Severity severity, Predicate<World> hasSubject) {
-        this.id = id;
-        this.verbs = List.copyOf(verbs);
-        this.moves = List.copyOf(moves);
-        this.impairments = impairments;
-        this.networks = networks;
-        this.cause = cause;
-        this.severity = severity;
-        this.hasSubject = hasSubject;
     }
 
     /** Returns a {@linkplain #harsh harsh} fault that consists of impairments. */
@@ -67,32 +56,38 @@ public final class FaultKind {
 
     /** Returns this fault, which also hits the packets of sockets in these ways. */
     FaultKind with(Impairment... more) {
-        return new FaultKind(id, verbs, moves, List.of(more), networks, cause, severity, hasSubject);
+        impairments = List.of(more);
+        return this;
     }
 
     /** Returns this fault, restricted to one kind of network. */
     FaultKind on(NetworkKind network) {
-        return new FaultKind(id, verbs, moves, impairments, EnumSet.of(network), cause, severity, hasSubject);
+        networks = EnumSet.of(network);
+        return this;
     }
 
-    /** Returns a copy that is enabled only in executions that also enable {@code other}. */
+    /** Returns this fault, enabled only in executions that also enable {@code other}. */
     FaultKind after(FaultKind other) {
-        return new FaultKind(id, verbs, moves, impairments, networks, other, severity, hasSubject);
+        drawnWith = other;
+        return this;
     }
 
     /** Returns this fault, switched on only on request because a correct target may fail to tolerate it. */
     FaultKind harsh() {
-        return new FaultKind(id, verbs, moves, impairments, networks, cause, Severity.HARSH, hasSubject);
+        severity = Severity.HARSH;
+        return this;
     }
 
     /** Returns this fault, switched on only by name because hardly any target tolerates it. */
     FaultKind byzantine() {
-        return new FaultKind(id, verbs, moves, impairments, networks, cause, Severity.BYZANTINE, hasSubject);
+        severity = Severity.BYZANTINE;
+        return this;
     }
 
     /** Returns this fault, which acts only in executions that meet a condition. */
     FaultKind actingIf(Predicate<World> condition) {
-        return new FaultKind(id, verbs, moves, impairments, networks, cause, severity, condition);
+        hasSubject = condition;
+        return this;
     }
 
     /** Returns false if an execution that has ended had nothing that the fault acts on, such as a disk. */
@@ -142,7 +137,7 @@ public final class FaultKind {
 
     /** Returns the fault that this fault is enabled together with (see {@link #after}), or this fault itself. */
     public FaultKind drawnWith() {
-        return cause == null ? this : cause;
+        return drawnWith;
     }
 
     @Override

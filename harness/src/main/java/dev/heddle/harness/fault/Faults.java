@@ -1,5 +1,6 @@
 package dev.heddle.harness.fault;
 
+import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.event.Arrive;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.event.Deliver;
@@ -7,6 +8,8 @@ import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.fault.TimedNodeFault.Type;
+import dev.heddle.harness.fault.TimedNodeFault.Victims;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Vocabulary;
 import dev.heddle.harness.world.World;
@@ -25,7 +28,19 @@ import java.util.stream.Stream;
 
 /** The list of all faults. */
 public final class Faults {
-    /** Every fault, in the order in which executions draw them. */
+    /** A pause, as in a garbage collection. The node handles nothing, but its clocks keep running. */
+    public static final FaultKind PAUSE = new Type("pause", "%s pauses for %s", Victims.ANY_NODE,
+            (world, node, nanos) -> world.time().pause(node, world.nowNanos() + nanos))
+            .atRandom(0.0005, 0.025, 10, world -> true);
+
+    private static final FaultKind SLOW_SERVICE = new Type("slow-service",
+            "the next call of %s to a database or service takes %s longer", Victims.CALLERS, (world, node, nanos) -> {
+                node.host().loseContact();
+                world.time().slowNextCall(node, nanos);
+            })
+            .atRandom(0.005, 0.5, 100, world -> world.time().usesServices()).harsh().with(Impairment.TRICKLE_REPLY);
+
+    /** Every fault, in the order in which executions draw them. Add new faults at the end. */
     public static final List<FaultKind> ALL = List.of(
             Crash.KIND,
             PartitionFault.KIND,
@@ -39,18 +54,18 @@ public final class Faults {
             Corrupt.KIND,
             ServiceFault.KIND,
             Delay.KIND,
-            Pause.KIND,
+            PAUSE,
             Shutdown.KIND,
-            SlowService.KIND,
+            SLOW_SERVICE,
             Outage.KIND,
             ScaleOut.KIND,
             Shutdown.Upgrade.KIND,
-            ServiceFault.TooManyConnections.KIND,
+            ServiceFault.TOO_MANY_CONNECTIONS,
             NetworkFault.HANG,
             NetworkFault.HALF_OPEN,
             NetworkFault.HTTP_ERROR,
             NewAddress.KIND,
-            DnsFault.KIND);
+            DnsFaults.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
             Stream.of(Command.VERB, Settle.VERB, Settle.NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,

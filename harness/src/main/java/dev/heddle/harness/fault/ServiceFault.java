@@ -4,6 +4,8 @@ import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.fault.TimedNodeFault.Type;
+import dev.heddle.harness.fault.TimedNodeFault.Victims;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.replay.NodeAction;
@@ -71,6 +73,31 @@ record ServiceFault(String node, int call) implements NodeAction {
             .with(Impairment.CUT_OFF_REPLY, Impairment.CLOSE_ON_REUSE)
             .actingIf(world -> !world.simulated() || world.time().usesServices());
 
+    /** A database whose free connections are all taken by other clients. It rejects only new connections. */
+    private static final Type FULL = new Type("too-many-connections",
+            "other clients take all free connections of %s for %s", Victims.CLIENTS_OF_SERVER,
+            (world, node, nanos) -> node.fullUntilNanos(Math.max(node.fullUntilNanos(), world.nowNanos() + nanos)));
+
+    private static final Move FILL = new Move.WhileBusy(FULL.word(), 0.0005, 0.025) {
+        private static final long SHORTEST_MILLIS = 100;
+
+        @Override
+        public int count(World world) {
+            return databases(world).size();
+        }
+
+        @Override
+        public Action at(World world, int i, Rng rng) {
+            return FULL.draw(databases(world).get(i), SHORTEST_MILLIS, rng);
+        }
+    };
+
+    static final FaultKind TOO_MANY_CONNECTIONS = new FaultKind(FULL.word(), FULL.verb(), FILL).harsh();
+
+    private static List<Node> databases(World world) {
+        return world.nodes().stream().filter(node -> node.up() && node.limitsConnections()).toList();
+    }
+
     /** Returns the calls that can end now. In simulated time, that is at most the call that is due next. */
     private static List<Pending> calls(World world) {
         return world.ready().stream()
@@ -111,61 +138,5 @@ record ServiceFault(String node, int call) implements NodeAction {
     @Override
     public void applyTo(World world, Node own) {
         own.failingCall(call);
-    }
-
-    /**
-     * A database whose free connections are all taken by other clients. It rejects only new connections.
-     *
-     * @param millis the length of that period, in milliseconds
-     */
-    record TooManyConnections(String node, long millis) implements TimedNodeFault {
-        private static final String ID = "too-many-connections";
-        private static final long SHORTEST_MILLIS = 100;
-        private static final Move MOVE = new Move.WhileBusy(ID, 0.0005, 0.025) {
-            @Override
-            public int count(World world) {
-                return databases(world).size();
-            }
-
-            @Override
-            public Action at(World world, int i, Rng rng) {
-                return new TooManyConnections(
-                        databases(world).get(i).name(), (long) rng.nextLogUniform(SHORTEST_MILLIS, LONGEST_MILLIS));
-            }
-        };
-        static final FaultKind KIND = new FaultKind(
-                ID, new Verb(ID + " n1 3s", (form, rest) -> TimedNodeFault.read(form, rest, TooManyConnections::new)),
-                MOVE)
-                .harsh();
-
-        private static List<Node> databases(World world) {
-            return world.nodes().stream().filter(node -> node.up() && node.limitsConnections()).toList();
-        }
-
-        @Override
-        public String line() {
-            return ID + " " + node + " " + duration();
-        }
-
-        @Override
-        public String words(UnaryOperator<String> shown) {
-            return "other clients take all free connections of " + node + " for " + duration();
-        }
-
-        @Override
-        public ExternalAction lasting(long otherMillis) {
-            return new TooManyConnections(node, otherMillis);
-        }
-
-        /** Returns false, because the server stays healthy and only the application notices the fault. */
-        @Override
-        public boolean hitsServers(World world) {
-            return false;
-        }
-
-        @Override
-        public void applyTo(World world, Node own) {
-            own.fullUntilNanos(Math.max(own.fullUntilNanos(), world.nowNanos() + millis * NANOS));
-        }
     }
 }

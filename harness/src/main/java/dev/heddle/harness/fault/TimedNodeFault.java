@@ -11,86 +11,130 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
-/** A fault of one node that lasts for a while, such as {@code pause n1 3s}. It exists only in simulated time. */
-interface TimedNodeFault extends NodeAction {
-    /** Creates the fault from the node's name and its length in milliseconds. */
-    interface Factory {
-        ExternalAction of(String node, long millis);
+/**
+ * A fault of one node that lasts for a while, such as {@code pause n1 3s}. It needs simulated timing. Its types are
+ * defined in {@link Faults}.
+ *
+ * @param millis the length in milliseconds
+ */
+record TimedNodeFault(Type type, String node, long millis) implements NodeAction {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final double LONGEST_MILLIS = 60_000;
+    /** A fault at a call should outlast something, such as a lease or the interval between commits. */
+    private static final long SHORTEST_AIMED_MILLIS = 3_000;
+
+    /** The effect of a fault on a node that is up. */
+    interface Impact {
+        void apply(World world, Node node, long nanos);
     }
 
-    int NANOS = 1_000_000;
-    double LONGEST_MILLIS = 60_000;
-
-    /** Returns the length in milliseconds. */
-    long millis();
+    /** The nodes that a fault can hit. */
+    enum Victims {
+        ANY_NODE,
+        /** All nodes except services, which call no other service. */
+        CALLERS,
+        /** The fault names a server, which stays healthy. So it does not count as one of the servers' faults. */
+        CLIENTS_OF_SERVER
+    }
 
     /**
-     * Creates a {@link FaultKind} whose faults last a random time of up to a minute.
-     *
-     * @param hasEffect returns true if the fault can make a difference in the execution
+     * @param word the first word of the fault's line in schedules
+     * @param sentence the format of its line in explanations; the arguments are the node and the length
      */
-    static FaultKind kind(
-            String verb, double low, double high, long shortestMillis, Predicate<World> hasEffect, Factory factory) {
-        Move move = new Move.WhileBusy(verb, low, high) {
-            /** A fault at a call should outlast something, such as a lease or the interval between commits. */
-            private static final long SHORTEST_AIMED_MILLIS = 3_000;
-
-            @Override
-            public boolean needsSimulatedTime() {
-                return true;
-            }
-
-            @Override
-            public int count(World world) {
-                return hasEffect.test(world) ? world.upCount() : 0;
-            }
-
-            @Override
-            public Action at(World world, int i, Rng rng) {
-                ExternalAction fault = draw(world.nodeThatIs(true, i), shortestMillis, rng);
-                return fault.possible(world) ? fault : null;
-            }
-
-            @Override
-            public ExternalAction before(Pending call, Rng rng) {
-                return draw(call.caller(), SHORTEST_AIMED_MILLIS, rng);
-            }
-
-            private ExternalAction draw(Node node, long fromMillis, Rng rng) {
-                return factory.of(node.name(), (long) rng.nextLogUniform(fromMillis, LONGEST_MILLIS));
-            }
-        };
-        return new FaultKind(verb, new Verb(verb + " n1 3s", (form, rest) -> read(form, rest, factory)), move);
-    }
-
-    /** Parses the name of a node and a length. */
-    static Event read(Form form, String rest, Factory factory) {
-        int space = rest.indexOf(' ');
-        if (space < 0) {
-            throw form.mismatch();
+    record Type(String word, String sentence, Victims victims, Impact impact) {
+        Verb verb() {
+            return new Verb(word + " n1 3s", (form, rest) -> {
+                String[] parts = rest.split(" ", 2);
+                if (parts.length < 2) {
+                    throw form.mismatch();
+                }
+                return new TimedNodeFault(this, form.name(parts[0]), form.nanos(parts[1]) / NANOS_PER_MILLI);
+            });
         }
-        return factory.of(form.name(rest.substring(0, space)), form.nanos(rest.substring(space + 1)) / NANOS);
+
+        /** Returns a fault with a random length of up to a minute. */
+        TimedNodeFault draw(Node node, long shortestMillis, Rng rng) {
+            return new TimedNodeFault(this, node.name(), (long) rng.nextLogUniform(shortestMillis, LONGEST_MILLIS));
+        }
+
+        /**
+         * Returns a fault that the search injects into random nodes, and just before calls.
+         *
+         * @param low the lowest weight that is drawn for an execution; a delivery has weight 1
+         * @param high the highest weight
+         * @param hasEffect returns true if the fault can make a difference in the execution
+         */
+        FaultKind atRandom(double low, double high, long shortestMillis, Predicate<World> hasEffect) {
+            return new FaultKind(word, verb(), new Move.WhileBusy(word, low, high) {
+                @Override
+                public boolean needsSimulatedTime() {
+                    return true;
+                }
+
+                @Override
+                public int count(World world) {
+                    return hasEffect.test(world) ? world.upCount() : 0;
+                }
+
+                @Override
+                public Action at(World world, int i, Rng rng) {
+                    TimedNodeFault fault = draw(world.nodeThatIs(true, i), shortestMillis, rng);
+                    return fault.possible(world) ? fault : null;
+                }
+
+                @Override
+                public ExternalAction before(Pending call, Rng rng) {
+                    return draw(call.caller(), SHORTEST_AIMED_MILLIS, rng);
+                }
+            });
+        }
     }
 
-    /** Returns the length as text, such as {@code 3s}. */
-    default String duration() {
-        return Form.seconds(millis() * NANOS);
+    private String duration() {
+        return Form.seconds(millis * NANOS_PER_MILLI);
     }
 
     @Override
-    default List<Event> milderForms() {
-        return Form.rounder(millis()).stream().<Event>map(this::lasting).toList();
+    public String line() {
+        return type.word + " " + node + " " + duration();
     }
 
     @Override
-    default boolean possible(Node own) {
-        return own.up();
+    public String words(UnaryOperator<String> shown) {
+        return String.format(Locale.ROOT, type.sentence, node, duration());
     }
 
     @Override
-    default boolean possible(World world) {
+    public ExternalAction lasting(long otherMillis) {
+        return new TimedNodeFault(type, node, otherMillis);
+    }
+
+    @Override
+    public List<Event> milderForms() {
+        return Form.rounder(millis).stream().<Event>map(this::lasting).toList();
+    }
+
+    @Override
+    public boolean hitsServers(World world) {
+        return type.victims != Victims.CLIENTS_OF_SERVER && NodeAction.super.hitsServers(world);
+    }
+
+    @Override
+    public boolean possible(Node own) {
+        return own.up() && !(type.victims == Victims.CALLERS && own.isService());
+    }
+
+    @Override
+    public boolean possible(World world) {
         return world.simulated() && NodeAction.super.possible(world);
+    }
+
+    @Override
+    public void applyTo(World world, Node own) {
+        type.impact.apply(world, own, millis * NANOS_PER_MILLI);
     }
 }

@@ -1,7 +1,7 @@
 /**
  * Events from outside the system under test: boots, commands and faults.
  *
- * <p>Each fault is one class, which contains its line in schedules, its effect, its replay and its probability. To add
- * one, write a class and list it in {@link dev.heddle.harness.fault.Faults}.
+ * <p>Each fault has one definition, which contains its line in schedules, its effect, its replay and its probability.
+ * {@link dev.heddle.harness.fault.Faults} defines the simple faults, and lists all.
  */
 package dev.heddle.harness.fault;

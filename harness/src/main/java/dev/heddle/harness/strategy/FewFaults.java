@@ -8,7 +8,6 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.fault.Outage;
 import dev.heddle.harness.fault.PartitionFault;
-import dev.heddle.harness.fault.Pause;
 import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.fault.Shutdown;
 import dev.heddle.harness.random.LogUniform;
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
 public final class FewFaults {
     /** The faults that this class injects. */
     private static final List<FaultKind> SERIOUS =
-            List.of(Crash.KIND, Outage.KIND, Shutdown.KIND, PartitionFault.KIND, Pause.KIND);
+            List.of(Crash.KIND, Outage.KIND, Shutdown.KIND, PartitionFault.KIND, Faults.PAUSE);
 
     /** The share of executions that have few faults, if the target has a reaction time. */
     private static final double SHARE = 2.0 / 3;

@@ -14,6 +14,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
 import java.util.ArrayList;
@@ -179,5 +180,22 @@ class NodeFaultsTest {
                         "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out", "upgrade",
                         "too-many-connections", "hang", "half-open", "http-error", "new-address", "dns"),
                 Faults.ids(Faults.all(NetworkKind.FIFO)));
+    }
+
+    @Test
+    void movesAreKnownByTheirNames() {
+        assertEquals(
+                List.of(
+                        "deliver", "timer", "task", "next", "hold", "command", "split-write", "join-writes",
+                        "chunk-response", "lose-datagram", "crash", "power-loss", "crash-point", "power-loss-point",
+                        "recover", "cut", "split", "heal", "sever", "reset", "cut-off", "disconnect", "drop",
+                        "duplicate", "exception", "storage", "skew", "corrupt", "service", "fail-call",
+                        "cut-off-reply", "close-on-reuse", "delay", "trickle", "pause", "shutdown", "slow-service",
+                        "trickle-reply", "outage", "scale-out", "upgrade", "roll-back", "too-many-connections",
+                        "hang", "stall-reply", "lose-connect", "lose-close", "black-hole", "forget-idle",
+                        "error-before", "error-after", "new-address", "dns"),
+                Strategies.moves());
+        assertEquals("random", Strategies.all().get(0).id());
+        assertEquals("partition", PartitionFault.KIND.id());
     }
 }

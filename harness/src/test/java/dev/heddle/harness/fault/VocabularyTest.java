@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Impairment;
-import dev.heddle.harness.delivery.NetworkHost.DnsFailure;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
 import dev.heddle.harness.event.Arrive;
@@ -66,7 +65,6 @@ class VocabularyTest {
             new Skew("n1", -20),
             new Reset("n1", "n2"),
             new Delay("n1", "n2", 4_200_000),
-            new Pause("n1", 37),
             new Hold("n1/worker", 5),
             new Postpone(new StepId("n1/worker", "start", 2), 40),
             new Preempt("n1/cache", "Cache.java:41", 1),
@@ -75,10 +73,8 @@ class VocabularyTest {
             new Shutdown("n1"),
             new Shutdown.Upgrade("n1", AppVersion.NEW),
             new Shutdown.Upgrade("n1", AppVersion.OLD),
-            new ServiceFault.TooManyConnections("n1", 3000),
             new ScaleOut.Reserve("n3"),
             new ScaleOut.AddNode("n3"),
-            new SlowService("n1", 6_000),
             new ServiceFault("n1", 2),
             new End(),
             new At(0, new End()),
@@ -87,10 +83,16 @@ class VocabularyTest {
             new PartitionFault.Partition(List.of(List.of("n1"), List.of("n2", "n3"))),
             new PartitionFault.Partition(List.of(List.of("n1"), List.of("n2"), List.of("n3", "n4"))))).toList();
 
+    private static Stream<Event> timedFaults() {
+        return Faults.VOCABULARY.verbs().stream().filter(verb -> verb.form().example().equals(verb.word() + " n1 3s"))
+                .map(verb -> (TimedNodeFault) Faults.VOCABULARY.parse(verb.form().example()))
+                .flatMap(fault -> Stream.of(37, 2_500, 6_000).map(fault::lasting));
+    }
+
     private static Stream<Event> networkFaults() {
         return Stream.of(
                 Stream.of(new NewAddress("n1")),
-                Stream.of(DnsFailure.values()).map(failure -> new DnsFault(failure, "n1", 2_500)),
+                timedFaults(),
                 Stream.of(Impairment.values()).map(impairment -> new NetworkFault(
                         impairment, "n1", "n2", impairment.unit() == Impairment.Unit.NONE ? 0 : 429, 3)))
                 .flatMap(events -> events);

@@ -10,7 +10,6 @@ import dev.heddle.harness.event.At;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fault.Pause;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
@@ -94,7 +93,7 @@ class FaultTurnsTest {
     @CsvSource({"1, 0, 0.1", "5, 0, 0.1", "1, 1, 0.1", "5, 1, 0.1", "5, 1, 0.5", "3, 1, 1"})
     void theShareDoesNotDependOnTheNumberOfServers(int servers, int reactionSeconds, double share) {
         WithServers target = new WithServers(servers, reactionSeconds, new ServerFaults(share, true));
-        List<String> faults = matching(lines(target, Set.of(Crash.KIND, Pause.KIND)), "(crash|pause)");
+        List<String> faults = matching(lines(target, Set.of(Crash.KIND, Faults.PAUSE)), "(crash|pause)");
         assertEquals(share, (double) matching(faults, "\\S+ n[^23]").size() / faults.size(), 0.05);
     }
 

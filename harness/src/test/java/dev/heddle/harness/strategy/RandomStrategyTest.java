@@ -184,21 +184,4 @@ class RandomStrategyTest {
         assertEquals(1, crashes.stream().map(Event::atNanos).distinct().count(), crashes::toString);
         assertEquals(crashes.size(), crashes.stream().distinct().count(), crashes::toString);
     }
-
-    @Test
-    void movesAreKnownByTheirNames() {
-        assertEquals(
-                List.of(
-                        "deliver", "timer", "task", "next", "hold", "command", "split-write", "join-writes",
-                        "chunk-response", "lose-datagram", "crash", "power-loss", "crash-point", "power-loss-point",
-                        "recover", "cut", "split", "heal", "sever", "reset", "cut-off", "disconnect", "drop",
-                        "duplicate", "exception", "storage", "skew", "corrupt", "service", "fail-call",
-                        "cut-off-reply", "close-on-reuse", "delay", "trickle", "pause", "shutdown", "slow-service",
-                        "trickle-reply", "outage", "scale-out", "upgrade", "roll-back", "too-many-connections",
-                        "hang", "stall-reply", "lose-connect", "lose-close", "black-hole", "forget-idle",
-                        "error-before", "error-after", "new-address", "dns"),
-                Strategies.moves());
-        assertEquals("random", Strategies.all().get(0).id());
-        assertEquals("partition", PartitionFault.KIND.id());
-    }
 }

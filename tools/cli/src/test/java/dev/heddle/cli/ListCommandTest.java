@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.cli.targets.Catalog;
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -30,9 +31,7 @@ class ListCommandTest {
                 "  invariant fair-share",
                 "  faults on fifo: none",
                 "  faults on udp: drop",
-                "faults: crash, partition, sever, reset, drop, duplicate, exception, storage, skew,"
-                        + " corrupt, service, delay, pause, shutdown, slow-service, outage, scale-out, upgrade,"
-                        + " too-many-connections, hang, half-open, http-error, new-address, dns")) {
+                "faults: " + String.join(", ", Faults.ids(Faults.ALL)))) {
             assertTrue(run.out().lines().anyMatch(line::equals), line + " is missing in " + run.out());
         }
         assertTrue(run.out().contains("\nstrategy random: "), run.out());
