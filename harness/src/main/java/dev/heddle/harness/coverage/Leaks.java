@@ -29,7 +29,7 @@ public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
     /** Returns the leftovers of one execution. */
     public static Leaks of(List<Leftover> leftovers, int commands) {
         return leftovers.stream().filter(left -> left.lasting() > 0)
-                .map(left -> of(left.what(), commands, left.lasting()))
+                .map(left -> of(left.what().words(), commands, left.lasting()))
                 .reduce(of(ALL_EXECUTIONS, commands, 0), Leaks::plus);
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Leftover;
+import dev.heddle.harness.log.Clause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,8 +66,8 @@ public final class Census {
             return !origin.isEmpty();
         }
 
-        String words() {
-            return hasOrigin() ? kind + " created at " + origin : kind;
+        Clause clause() {
+            return hasOrigin() ? Clause.of("%s created at %s", kind, origin) : Clause.value(kind);
         }
     }
 
@@ -116,20 +117,20 @@ public final class Census {
 
     /** Returns the items that exist now, by node and origin. */
     public List<Leftover> leftovers() {
-        Map<List<String>, List<Entry>> groups = new LinkedHashMap<>();
+        Map<Map.Entry<String, Clause>, List<Entry>> groups = new LinkedHashMap<>();
         List<Leftover> leftovers = new ArrayList<>();
         for (Entry entry : entries.stream().filter(Entry::exists).toList()) {
             if (entry.batch != null && entry.label.hasOrigin()) {
-                groups.computeIfAbsent(List.of(entry.node.name(), entry.label.words()), key -> new ArrayList<>())
+                groups.computeIfAbsent(Map.entry(entry.node.name(), entry.label.clause()), key -> new ArrayList<>())
                         .add(entry);
             }
             int backlog = entry.item.backlog();
             if (backlog > 0) {
-                leftovers.add(new Leftover(entry.node.name(), "messages that wait for " + entry.label.words(), backlog,
-                        mayEnd(entry) ? 0 : backlog));
+                Clause waiting = Clause.of("%s that wait for %s", "messages", entry.label.clause());
+                leftovers.add(new Leftover(entry.node.name(), waiting, backlog, mayEnd(entry) ? 0 : backlog));
             }
         }
-        groups.forEach((key, group) -> leftovers.add(new Leftover(key.get(0), key.get(1), batches(group.stream()),
+        groups.forEach((key, group) -> leftovers.add(new Leftover(key.getKey(), key.getValue(), batches(group.stream()),
                 batches(group.stream().filter(entry -> !mayEnd(entry))))));
         return leftovers;
     }

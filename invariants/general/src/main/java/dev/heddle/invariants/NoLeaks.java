@@ -18,7 +18,8 @@ record NoLeaks(int allowed) implements FairEndMonitor {
     @Override
     public Violation unmet(Cluster cluster) {
         return cluster.leftovers().stream().filter(left -> left.count() > allowed).findFirst()
-                .map(left -> new Violation(ID, List.of(left.node()), left.what().replace(' ', '-'),
+                .map(left -> new Violation(ID, List.of(left.node()),
+                        String.join("@", left.what().values()).replace(' ', '-'),
                         left.count() + " " + left.what() + " are left; the limit is " + allowed))
                 .orElse(null);
     }
