@@ -1,5 +1,7 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.log.Entries;
+
 /**
  * A leader's request to replicate entries, or a heartbeat if there are no entries (§5.3, §5.2). {@code prevLogIndex}
  * and {@code prevLogTerm} identify the entry that immediately precedes the new entries.

@@ -1,5 +1,6 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.quorum.Progress;
 import java.util.List;
 
 /**

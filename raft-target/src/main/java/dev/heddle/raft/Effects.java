@@ -1,5 +1,8 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.config.RaftTimer;
+
 /**
  * A receiver for the side effects of one step of the algorithm. No effect may happen before the term, vote and log of
  * the returned state are durable (§5.2, Figure 2: "updated on stable storage before responding to RPCs").

@@ -1,6 +1,12 @@
 package dev.heddle.raft;
 
 import dev.heddle.raft.RequestVote.Purpose;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.quorum.JointVotes;
+import dev.heddle.raft.quorum.Votes;
 
 /** Leader elections: candidates, votes and their outcome (§5.2, §5.4.1; thesis §9.6, §3.10). */
 final class Elections {

@@ -1,6 +1,7 @@
 package dev.heddle.raft;
 
 import dev.heddle.raft.AppendEntriesReply.Conflict;
+import dev.heddle.raft.log.Log;
 
 /** Replication on a follower (Figure 2, AppendEntries; §5.3). */
 final class FollowerReplication {

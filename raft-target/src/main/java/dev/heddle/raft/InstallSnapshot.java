@@ -1,5 +1,7 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.log.Membership;
+
 /**
  * A leader's request that carries a chunk of its snapshot to a follower whose missing entries have been compacted (§7,
  * Figure 13).

@@ -1,5 +1,6 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.quorum.Rounds;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,14 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.TransferLeadership;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.ClientCommand;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.log.OpenSession;
+import dev.heddle.raft.quorum.Votes;
+import dev.heddle.raft.storage.Recovered;
 import java.util.List;
 
 /**
@@ -9,7 +18,7 @@ import java.util.List;
  * <p>This class dispatches inputs to {@link Elections}, {@link Replication} (leaders), {@link FollowerReplication}
  * (followers), {@link Snapshots}, {@link Reads}, {@link MembershipChanges} and {@link Terms}.
  */
-final class Raft {
+public final class Raft {
 
     /** The maximum number of entries in one AppendEntries. */
     static final int MAX_BATCH_SIZE = 16;
@@ -24,7 +33,7 @@ final class Raft {
     private final Elections elections;
     private final MembershipChanges changes;
 
-    Raft(RaftSetup setup) {
+    public Raft(RaftSetup setup) {
         this.cluster = new ServerPositions(setup);
         this.rules = setup.rules();
         this.noVotes = rules.noVotes();
@@ -37,14 +46,14 @@ final class Raft {
     }
 
     /** Starts a server as a follower that waits for a leader (§5.2). */
-    RaftState start(Recovered durable, long nowNanos, Effects effects) {
+    public RaftState start(Recovered durable, long nowNanos, Effects effects) {
         effects.arm(RaftTimer.ELECTION);
         long applied = rules.appliedAtStart(durable.log());
         return terms.started(RaftState.started(durable, applied, noVotes, cluster.size()), nowNanos);
     }
 
     /** Handles a message from another server. */
-    RaftState receive(RaftState before, RaftMessage message, long nowNanos, Effects effects) {
+    public RaftState receive(RaftState before, RaftMessage message, long nowNanos, Effects effects) {
         RaftState state = terms.observe(before, terms.termOf(before, message, nowNanos), effects);
         if (message instanceof AppendEntries request) {
             return follower.appendEntries(state, request, nowNanos, effects);
@@ -72,7 +81,7 @@ final class Raft {
     }
 
     /** Handles the expiry of a timer. */
-    RaftState expired(RaftState state, RaftTimer timer, long nowNanos, Effects effects) {
+    public RaftState expired(RaftState state, RaftTimer timer, long nowNanos, Effects effects) {
         boolean leads = state.role() == Role.LEADER;
         return switch (timer) {
             case ELECTION -> leads
@@ -95,12 +104,12 @@ final class Raft {
      * Appends a client's command (§5.3). Returns {@code state} unchanged if this server is not the leader or is
      * transferring its leadership.
      */
-    RaftState command(RaftState state, ClientCommand command, long nowNanos, Effects effects) {
+    public RaftState command(RaftState state, ClientCommand command, long nowNanos, Effects effects) {
         return acceptsCommands(state) ? replication.append(state, command, nowNanos, effects) : state;
     }
 
     /** Opens a session (thesis §6.3). Returns {@code state} unchanged if this server does not accept commands. */
-    RaftState openSession(RaftState state, long nowNanos, Effects effects) {
+    public RaftState openSession(RaftState state, long nowNanos, Effects effects) {
         return acceptsCommands(state) ? replication.append(state, new OpenSession(), nowNanos, effects) : state;
     }
 
@@ -109,7 +118,7 @@ final class Raft {
     }
 
     /** Handles a client's read (thesis §6.4), which is answered through {@link Effects#answer} now or later. */
-    RaftState read(RaftState state, long ticket, long nowNanos, Effects effects) {
+    public RaftState read(RaftState state, long ticket, long nowNanos, Effects effects) {
         if (state.role() != Role.LEADER) {
             effects.answer(ticket, Answer.Plain.NOT_LEADER);
             return state;
@@ -137,7 +146,7 @@ final class Raft {
      * Begins a membership change if this server is the leader and the change is possible (§6). The request is answered
      * through {@link Effects#answer}: at once, or after new servers have been brought up to date.
      */
-    RaftState changeMembership(
+    public RaftState changeMembership(
             RaftState state, ChangeMembership change, long ticket, long nowNanos, Effects effects) {
         String refusal = state.role() == Role.LEADER ? refusal(state, change) : null;
         if (refusal != null || !acceptsCommands(state)) {
@@ -148,7 +157,7 @@ final class Raft {
     }
 
     /** Returns the reason for refusing the transfer, or null if its target is valid. */
-    String refusal(RaftState state, TransferLeadership transfer) {
+    public String refusal(RaftState state, TransferLeadership transfer) {
         boolean possible = !transfer.to().equals(cluster.self())
                 && cluster.membership(state.log().membership()).contains(transfer.to());
         return possible ? null : "the leadership goes to another member, not to " + transfer.to();
@@ -158,7 +167,7 @@ final class Raft {
      * Starts a leadership transfer (thesis §3.10). Returns {@code state} unchanged if this server is not the leader or
      * the target is invalid.
      */
-    RaftState transferLeadership(RaftState state, TransferLeadership transfer, Effects effects) {
+    public RaftState transferLeadership(RaftState state, TransferLeadership transfer, Effects effects) {
         return state.role() == Role.LEADER && refusal(state, transfer) == null
                 ? replication.transfer(
                         changes.abort(state, "the leadership is handed over to " + transfer.to(), effects),
@@ -167,12 +176,12 @@ final class Raft {
     }
 
     /** Replaces the applied part of the log with a snapshot of the state machine (§7). */
-    RaftState compact(RaftState state, String data) {
+    public RaftState compact(RaftState state, String data) {
         return snapshots.take(state, data);
     }
 
     /** Returns the membership that this server uses (§6). */
-    Membership membership(RaftState state) {
+    public Membership membership(RaftState state) {
         return cluster.membership(state.log().membership());
     }
 }

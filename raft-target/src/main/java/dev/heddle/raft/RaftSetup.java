@@ -1,5 +1,7 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTiming;
 import java.util.List;
 import java.util.Set;
 
@@ -13,12 +15,12 @@ import java.util.Set;
  * @param timing the timeouts and intervals
  * @param rules the algorithm's decisions
  */
-record RaftSetup(String self, List<String> servers, List<String> members, RaftFeatures features,
+public record RaftSetup(String self, List<String> servers, List<String> members, RaftFeatures features,
         RaftTiming timing, Rules rules) {
 
     private static final int MAX_SERVERS = Long.SIZE;
 
-    RaftSetup {
+    public RaftSetup {
         servers = List.copyOf(servers);
         members = List.copyOf(members);
         if (servers.size() > MAX_SERVERS) {

@@ -1,5 +1,9 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.quorum.Progress;
+import dev.heddle.raft.quorum.Votes;
+import dev.heddle.raft.storage.Recovered;
 import java.util.Objects;
 
 /**
@@ -52,7 +56,7 @@ public record RaftState(
     }
 
     /** Returns the server that clients should ask: the target of a leadership transfer, or else the known leader. */
-    String leaderHint() {
+    public String leaderHint() {
         String next = leadership().transferTo();
         return next == null ? leader : next;
     }

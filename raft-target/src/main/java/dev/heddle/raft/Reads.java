@@ -1,6 +1,9 @@
 package dev.heddle.raft;
 
 import dev.heddle.raft.Leadership.Read;
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.quorum.Rounds;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,15 @@
 package dev.heddle.raft;
 
 import dev.heddle.raft.AppendEntriesReply.Conflict;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.Entries;
+import dev.heddle.raft.log.Entry;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.LogCommand;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.log.NoOp;
+import dev.heddle.raft.quorum.Progress;
 
 /** Replication and commitment on a leader (Figure 2, "Leaders"; §5.3, §5.4.2, §6, §7). */
 final class Replication {

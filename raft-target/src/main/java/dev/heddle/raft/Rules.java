@@ -1,5 +1,17 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.config.Bug;
+import dev.heddle.raft.log.Entries;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.log.Snapshot;
+import dev.heddle.raft.quorum.Progress;
+import dev.heddle.raft.quorum.VoterSet;
+import dev.heddle.raft.quorum.Votes;
+import dev.heddle.raft.storage.JournalRecord;
+import dev.heddle.raft.storage.Recovered;
+import dev.heddle.raft.storage.Storage;
+import dev.heddle.raft.storage.TermAndVote;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -299,7 +311,7 @@ public class Rules {
     // ---- clients (§8; thesis §6.3, §6.4) ----
 
     /** Returns true if a command of a session has been applied already. */
-    boolean isDuplicate(long lastSequence, long sequence) {
+    public boolean isDuplicate(long lastSequence, long sequence) {
         return sequence <= lastSequence && !has(Bug.DUPLICATE_APPLY);
     }
 
@@ -307,7 +319,7 @@ public class Rules {
      * Returns true if a command with an unknown session implicitly opens that session. This is unsafe if sessions are
      * limited, because the session may have been evicted after the command was first applied.
      */
-    boolean beginsSession(boolean sessionsAreLimited) {
+    public boolean beginsSession(boolean sessionsAreLimited) {
         return !sessionsAreLimited;
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.log.Membership;
 import java.util.Arrays;
 
 /** The servers of a cluster, numbered by their position in the order that all servers share. */

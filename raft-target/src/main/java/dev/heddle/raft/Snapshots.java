@@ -1,5 +1,10 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.log.Snapshot;
+import dev.heddle.raft.quorum.Progress;
+
 /** Log compaction: takes snapshots, sends them in chunks and installs them (§7, Figure 13). */
 final class Snapshots {
 

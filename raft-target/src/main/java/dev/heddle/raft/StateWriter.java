@@ -1,5 +1,12 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Snapshot;
+import dev.heddle.raft.storage.Appended;
+import dev.heddle.raft.storage.SnapshotTaken;
+import dev.heddle.raft.storage.Storage;
+import dev.heddle.raft.storage.TermAndVote;
+import dev.heddle.raft.storage.Truncated;
 import java.util.Objects;
 
 /** Writes the changes of a step to stable storage. */

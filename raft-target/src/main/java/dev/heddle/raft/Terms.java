@@ -1,5 +1,10 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.quorum.Votes;
+
 /** Term changes, transitions to follower, and tracking of the current leader (§5.1, §5.2). */
 final class Terms {
 

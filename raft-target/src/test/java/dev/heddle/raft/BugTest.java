@@ -7,6 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.config.Bug;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.Entries;
+import dev.heddle.raft.log.Entry;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.log.Snapshot;
+import dev.heddle.raft.storage.InMemoryStorage;
+import dev.heddle.raft.storage.Recovered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.raft.config.Bug;
+import dev.heddle.raft.config.RaftFeatures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

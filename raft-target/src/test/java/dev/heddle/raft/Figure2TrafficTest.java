@@ -2,6 +2,10 @@ package dev.heddle.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.ClientCommand;
+import dev.heddle.raft.storage.InMemoryStorage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,6 +3,16 @@ package dev.heddle.raft;
 import static dev.heddle.raft.Server.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.raft.log.Entries;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.log.Snapshot;
+import dev.heddle.raft.storage.Appended;
+import dev.heddle.raft.storage.InMemoryStorage;
+import dev.heddle.raft.storage.Recovered;
+import dev.heddle.raft.storage.SnapshotTaken;
+import dev.heddle.raft.storage.TermAndVote;
+import dev.heddle.raft.storage.Truncated;
 import org.junit.jupiter.api.Test;
 
 class InMemoryStorageTest {

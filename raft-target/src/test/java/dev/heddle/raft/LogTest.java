@@ -7,6 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.raft.log.Entries;
+import dev.heddle.raft.log.Entry;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.log.Snapshot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

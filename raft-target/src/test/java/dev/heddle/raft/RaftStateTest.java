@@ -3,6 +3,7 @@ package dev.heddle.raft;
 import static dev.heddle.raft.Server.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.raft.config.RaftTimer;
 import org.junit.jupiter.api.Test;
 
 class RaftStateTest {

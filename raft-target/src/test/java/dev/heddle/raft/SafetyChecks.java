@@ -1,5 +1,10 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.log.ClientCommand;
+import dev.heddle.raft.log.Entry;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.log.Snapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,16 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.actor.AppliedState;
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.TransferLeadership;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.config.RaftTiming;
+import dev.heddle.raft.log.ClientCommand;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.machine.WordList;
+import dev.heddle.raft.storage.InMemoryStorage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

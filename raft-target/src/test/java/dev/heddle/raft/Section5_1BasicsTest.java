@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.Entries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

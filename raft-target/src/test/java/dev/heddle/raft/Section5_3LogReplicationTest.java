@@ -5,6 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.Entries;
+import dev.heddle.raft.log.Entry;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.quorum.Progress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

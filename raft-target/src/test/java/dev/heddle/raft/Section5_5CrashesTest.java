@@ -4,6 +4,11 @@ import static dev.heddle.raft.Server.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.heddle.raft.log.Entries;
+import dev.heddle.raft.storage.InMemoryStorage;
+import dev.heddle.raft.storage.JournalRecord;
+import dev.heddle.raft.storage.Recovered;
+import dev.heddle.raft.storage.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package dev.heddle.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.raft.config.RaftFeatures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

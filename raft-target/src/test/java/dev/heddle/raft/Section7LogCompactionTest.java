@@ -4,6 +4,16 @@ import static dev.heddle.raft.Server.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.Entries;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.log.Snapshot;
+import dev.heddle.raft.storage.JournalRecord;
+import dev.heddle.raft.storage.Recovered;
+import dev.heddle.raft.storage.Storage;
+import dev.heddle.raft.storage.Truncated;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,15 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.TransferLeadership;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.config.RaftTiming;
+import dev.heddle.raft.log.ClientCommand;
+import dev.heddle.raft.log.Entry;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.storage.Recovered;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,15 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.actor.AppliedState;
+import dev.heddle.raft.actor.Outbox;
+import dev.heddle.raft.actor.RaftActor;
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.config.RaftTiming;
+import dev.heddle.raft.log.Entry;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Snapshot;
+import dev.heddle.raft.machine.WordList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

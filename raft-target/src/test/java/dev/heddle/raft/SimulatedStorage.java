@@ -1,5 +1,8 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.storage.JournalRecord;
+import dev.heddle.raft.storage.Recovered;
+import dev.heddle.raft.storage.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -1,5 +1,11 @@
 package dev.heddle.raft;
 
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.TransferLeadership;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.ClientCommand;
+import dev.heddle.raft.log.Membership;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

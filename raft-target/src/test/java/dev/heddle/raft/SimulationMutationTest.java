@@ -2,6 +2,12 @@ package dev.heddle.raft;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.raft.config.Bug;
+import dev.heddle.raft.log.Log;
+import dev.heddle.raft.log.Membership;
+import dev.heddle.raft.storage.JournalRecord;
+import dev.heddle.raft.storage.Recovered;
+import dev.heddle.raft.storage.Storage;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -4,7 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.heddle.raft.AppendEntriesReply.Conflict;
-import dev.heddle.raft.RaftFeatures.Lease;
+import dev.heddle.raft.actor.AppliedState;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftFeatures.Lease;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.ClientCommand;
+import dev.heddle.raft.log.Entries;
+import dev.heddle.raft.log.OpenSession;
+import dev.heddle.raft.machine.WordList;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

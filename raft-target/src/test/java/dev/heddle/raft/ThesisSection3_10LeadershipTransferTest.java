@@ -3,6 +3,10 @@ package dev.heddle.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.heddle.raft.client.TransferLeadership;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.Entries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

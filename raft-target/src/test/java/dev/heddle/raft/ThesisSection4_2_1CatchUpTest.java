@@ -2,6 +2,10 @@ package dev.heddle.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.config.RaftTiming;
+import dev.heddle.raft.storage.Recovered;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

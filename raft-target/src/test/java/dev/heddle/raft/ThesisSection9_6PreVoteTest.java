@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.heddle.raft.RequestVote.Purpose;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftTimer;
+import dev.heddle.raft.log.Entries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,7 @@
 package dev.heddle.raft;
 
-import dev.heddle.raft.RaftFeatures.Lease;
+import dev.heddle.raft.config.RaftFeatures;
+import dev.heddle.raft.config.RaftFeatures.Lease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

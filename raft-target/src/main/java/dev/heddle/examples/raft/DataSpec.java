@@ -2,7 +2,7 @@ package dev.heddle.examples.raft;
 
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.invariants.linearizability.SequentialSpec;
-import dev.heddle.raft.StateMachine;
+import dev.heddle.raft.machine.StateMachine;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

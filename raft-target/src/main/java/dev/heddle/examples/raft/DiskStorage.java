@@ -1,10 +1,10 @@
 package dev.heddle.examples.raft;
 
 import dev.heddle.api.Disk;
-import dev.heddle.raft.JournalRecord;
-import dev.heddle.raft.Recovered;
-import dev.heddle.raft.Storage;
-import dev.heddle.raft.StorageException;
+import dev.heddle.raft.storage.JournalRecord;
+import dev.heddle.raft.storage.Recovered;
+import dev.heddle.raft.storage.Storage;
+import dev.heddle.raft.storage.StorageException;
 import java.io.UncheckedIOException;
 import java.util.List;
 

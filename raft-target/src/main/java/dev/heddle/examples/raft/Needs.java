@@ -1,8 +1,8 @@
 package dev.heddle.examples.raft;
 
 import dev.heddle.harness.run.TargetFactory;
-import dev.heddle.raft.Bug;
-import dev.heddle.raft.Need;
+import dev.heddle.raft.config.Bug;
+import dev.heddle.raft.config.Need;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.heddle.examples.raft;
 
 import dev.heddle.api.Setup;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.raft.RaftFeatures;
+import dev.heddle.raft.config.RaftFeatures;
 import java.time.Duration;
 
 /**

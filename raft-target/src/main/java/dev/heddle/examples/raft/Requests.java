@@ -1,9 +1,9 @@
 package dev.heddle.examples.raft;
 
-import dev.heddle.raft.ChangeMembership;
-import dev.heddle.raft.ClientCommand;
-import dev.heddle.raft.ClientRead;
-import dev.heddle.raft.TransferLeadership;
+import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.ClientRead;
+import dev.heddle.raft.client.TransferLeadership;
+import dev.heddle.raft.log.ClientCommand;
 import java.util.List;
 
 /**

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.heddle.invariants.linearizability.Answers.Meaning;
-import dev.heddle.raft.ClientReply;
+import dev.heddle.raft.client.ClientReply;
 import org.junit.jupiter.api.Test;
 
 /** Tests that {@link Answered} parses the actual string form of {@link ClientReply}. */

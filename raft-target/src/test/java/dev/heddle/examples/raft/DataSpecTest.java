@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.heddle.harness.invariant.Reply;
-import dev.heddle.raft.KeyValueStore;
-import dev.heddle.raft.WordList;
+import dev.heddle.raft.machine.KeyValueStore;
+import dev.heddle.raft.machine.WordList;
 import org.junit.jupiter.api.Test;
 
 class DataSpecTest {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.heddle.api.internal.NodeStorage;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.NodeDisk;
-import dev.heddle.raft.TermAndVote;
+import dev.heddle.raft.storage.TermAndVote;
 import org.junit.jupiter.api.Test;
 
 class DiskStorageTest {

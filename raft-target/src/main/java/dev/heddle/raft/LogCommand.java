@@ -1,4 +1,0 @@
-package dev.heddle.raft;
-
-/** The content of a log entry: a client's command, a new session, a membership, or a no-op. */
-public sealed interface LogCommand permits ClientCommand, OpenSession, Membership, NoOp {}

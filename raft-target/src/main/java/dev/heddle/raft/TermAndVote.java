@@ -1,7 +1,0 @@
-package dev.heddle.raft;
-
-/**
- * The server's current term and its vote in that term, or null. They are written as one record because a crash
- * between two writes could allow a second vote in the same term (§5.2).
- */
-public record TermAndVote(long term, String votedFor) implements JournalRecord {}

@@ -1,4 +1,0 @@
-package dev.heddle.raft;
-
-/** The removal of the entry at {@code fromIndex} and all later entries from the log. */
-public record Truncated(long fromIndex) implements JournalRecord {}

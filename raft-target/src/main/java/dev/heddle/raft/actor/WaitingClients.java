@@ -1,0 +1,117 @@
+package dev.heddle.raft.actor;
+
+import akka.actor.ActorRef;
+import dev.heddle.raft.RaftState;
+import dev.heddle.raft.Rules;
+import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.ClientRead;
+import dev.heddle.raft.client.ClientReply;
+import dev.heddle.raft.log.ClientCommand;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+
+/** The clients that wait for a leader's reply, in the order of their requests. */
+final class WaitingClients {
+
+    /** A client whose entry has been appended. A membership change is complete when a later entry is applied. */
+    private record Waiting(long index, long term, boolean change, ActorRef client) {}
+
+    /** A client that waits for a read or, if {@code read} is null, for a membership change to be appended. */
+    private record Request(ClientRead read, ActorRef client) {}
+
+    private final List<Waiting> waiting = new ArrayList<>();
+    private final Map<Long, Request> requests = new HashMap<>();
+    private final Rules rules;
+    private long lastTicket;
+
+    WaitingClients(Rules rules) {
+        this.rules = rules;
+    }
+
+    /** Adds a client whose command was appended in this step. */
+    void add(RaftState before, ActorRef client) {
+        waiting.add(new Waiting(before.log().lastIndex() + 1, before.currentTerm(), false, client));
+    }
+
+    /** Adds a client that waits for a read, or for a membership change if {@code read} is null. Returns its ticket. */
+    long register(ClientRead read, ActorRef client) {
+        requests.put(++lastTicket, new Request(read, client));
+        return lastTicket;
+    }
+
+    /** Makes clients whose membership change has been appended wait for the entry to be applied. */
+    void trackAppendedChanges(List<Outbox.Ticketed> answers, RaftState state) {
+        for (Outbox.Ticketed ticketed : answers) {
+            if (ticketed.answer() instanceof Answer.Appended appended) {
+                long term = state.log().termAt(appended.index());
+                waiting.add(new Waiting(appended.index(), term, true, requests.remove(ticketed.ticket()).client));
+            }
+        }
+    }
+
+    /** Returns true if any client waits for an entry to be applied. */
+    boolean waitForEntries() {
+        return !waiting.isEmpty();
+    }
+
+    /**
+     * Answers the clients whose index has been applied. An entry of another term at that index means that a later
+     * leader has replaced the client's entry, which can no longer be committed. If a snapshot covers the index, the
+     * outcome is unknown and the client gets no reply.
+     *
+     * @param results the results of the commands applied in this step, in log order, ending at {@code lastApplied}
+     */
+    void answerApplied(RaftState state, AppliedState.Result[] results, ActorRef self) {
+        for (Iterator<Waiting> left = waiting.iterator(); left.hasNext();) {
+            Waiting next = left.next();
+            if (next.index > state.lastApplied()) {
+                continue;
+            }
+            boolean known = next.index > state.log().baseIndex();
+            ClientReply reply = known ? reply(state, next, results) : null;
+            if (reply != null) {
+                next.client.tell(reply, self);
+            }
+            if (reply != null || !known) {
+                left.remove();
+            }
+        }
+    }
+
+    /** Returns the reply to a client whose index has been applied, or null if there is none yet. */
+    private ClientReply reply(RaftState state, Waiting to, AppliedState.Result[] results) {
+        if (!rules.isCommitted(state.log(), to.index, to.term)) {
+            return new ClientReply.NotLeader(state.leader());
+        }
+        if (to.change) {
+            return changed(state, to);
+        }
+        AppliedState.Result result = results[results.length - 1 - (int) (state.lastApplied() - to.index)];
+        return result.sessionExpired() && state.log().entryAt(to.index).command() instanceof ClientCommand command
+                ? new ClientReply.SessionExpired(command.session())
+                : new ClientReply.Committed(to.index, result.text());
+    }
+
+    private static ClientReply changed(RaftState state, Waiting change) {
+        long index = state.log().membershipIndex();
+        boolean settled = index >= change.index && index <= state.lastApplied() && !state.log().membership().joint();
+        return settled ? new ClientReply.Committed(index) : null;
+    }
+
+    /** Replies to the client that holds the ticket. Queries the state machine if the request is a confirmed read. */
+    void answer(Outbox.Ticketed ticketed, RaftState state, AppliedState applied, ActorRef self) {
+        if (ticketed.answer() instanceof Answer.Appended) {
+            return;
+        }
+        Request request = requests.remove(ticketed.ticket());
+        request.client.tell(
+                ticketed.answer() instanceof Answer.Refused refused ? new ClientReply.Refused(refused.reason())
+                        : ticketed.answer() == Answer.Plain.READ_NOW
+                                ? new ClientReply.Result(applied.query(request.read.query()))
+                                : new ClientReply.NotLeader(state.leaderHint()),
+                self);
+    }
+}

@@ -1,0 +1,4 @@
+package dev.heddle.raft.log;
+
+/** The content of a log entry: a client's command, a new session, a membership, or a no-op. */
+public sealed interface LogCommand permits ClientCommand, OpenSession, Membership, NoOp {}

@@ -1,0 +1,2 @@
+/** The replicated log, its commands and its snapshots. */
+package dev.heddle.raft.log;

@@ -1,0 +1,2 @@
+/** The replicated state machines. */
+package dev.heddle.raft.machine;

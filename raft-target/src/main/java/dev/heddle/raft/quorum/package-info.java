@@ -1,0 +1,2 @@
+/** The counting of votes and acknowledgements. */
+package dev.heddle.raft.quorum;
