@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.delivery.NamedTask;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Census;

@@ -1,10 +1,10 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.Endpoint;
-
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.jvm.StaticState.Initialization;
 import dev.heddle.jvm.rewriting.Memory;
 import java.util.function.Supplier;
 

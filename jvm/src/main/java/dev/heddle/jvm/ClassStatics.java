@@ -2,7 +2,9 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.jvm.StaticState.Initialization;
 import dev.heddle.jvm.rewriting.EnumConstants;
+import dev.heddle.jvm.rewriting.InitializerLock;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.StaticFields;
 import dev.heddle.jvm.rewriting.Variable;

@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.NamedTask;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.delivery.Timer;

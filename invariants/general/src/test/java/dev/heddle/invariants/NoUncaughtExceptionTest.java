@@ -27,13 +27,13 @@ class NoUncaughtExceptionTest {
         Violation violation = thrown(at(new IllegalStateException("nextIndex is 5"),
                 "java.util.Objects.requireNonNull", "akka.actor.ActorCell.invoke",
                 "org.apache.pekko.actor.ActorCell.invoke",
-                "dev.heddle.harness.disk.NodeDisk.write", "dev.heddle.raft.Progress.check",
+                "dev.heddle.harness.disk.NodeDisk.write", "dev.heddle.raft.quorum.Progress.check",
                 "dev.heddle.raft.Raft.receive"));
         assertEquals("no-uncaught-exception", violation.invariant());
         assertEquals(List.of("n2"), violation.nodes());
-        assertEquals("java.lang.IllegalStateException@dev.heddle.raft.Progress.check", violation.kind());
+        assertEquals("java.lang.IllegalStateException@dev.heddle.raft.quorum.Progress.check", violation.kind());
         assertEquals(
-                "n2/worker threw java.lang.IllegalStateException: nextIndex is 5 in dev.heddle.raft.Progress.check",
+                "n2/worker threw java.lang.IllegalStateException: nextIndex is 5 in dev.heddle.raft.quorum.Progress.check",
                 violation.detail());
     }
 

@@ -2,7 +2,7 @@ package dev.heddle.jvm.machine;
 
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.Region;
+import dev.heddle.jvm.SimulatedMachine.Region;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.io.InputStream;

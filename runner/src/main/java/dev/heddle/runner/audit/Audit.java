@@ -4,7 +4,7 @@ import dev.heddle.harness.audit.TraceComparison;
 import dev.heddle.harness.audit.TraceComparison.Difference;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.run.Target;
-import dev.heddle.jvm.Region;
+import dev.heddle.jvm.SimulatedMachine.Region;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;

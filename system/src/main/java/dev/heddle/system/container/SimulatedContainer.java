@@ -1,9 +1,9 @@
 package dev.heddle.system.container;
 
+import dev.heddle.harness.delivery.NamedTask;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.NamedTask;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.WaitingThreads;

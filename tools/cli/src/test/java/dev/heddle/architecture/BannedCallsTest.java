@@ -21,7 +21,7 @@ class BannedCallsTest {
     @Test
     void noClockButTheWallClock() {
         noClasses().that().doNotHaveFullyQualifiedName("dev.heddle.harness.fuzz.WallClock")
-                .and().doNotHaveFullyQualifiedName("dev.heddle.raft.RaftActor")
+                .and().doNotHaveFullyQualifiedName("dev.heddle.raft.actor.RaftActor")
                 .and().doNotHaveFullyQualifiedName("dev.heddle.loading.CacheFolder")
                 .and().doNotHaveFullyQualifiedName("dev.heddle.jvm.machine.ClockCalls")
                 .should().callMethod(System.class, "nanoTime")

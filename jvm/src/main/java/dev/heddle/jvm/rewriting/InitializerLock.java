@@ -1,4 +1,4 @@
-package dev.heddle.jvm;
+package dev.heddle.jvm.rewriting;
 
 import dev.heddle.harness.fuzz.Watchdog;
 import java.lang.management.ManagementFactory;
@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
  * same constants, so only one of them holds the lock at a time. The lock covers all classes of a loader, because two
  * simulations could otherwise wait for each other in initializers that form a cycle.
  */
-final class InitializerLock {
+public final class InitializerLock {
     private static final Map<ClassLoader, InitializerLock> ALL = Collections.synchronizedMap(new WeakHashMap<>());
 
     private static final long POLL_NANOS = 200_000;
@@ -44,7 +44,7 @@ final class InitializerLock {
         this.cpuNanos = cpuNanos;
     }
 
-    static InitializerLock of(ClassLoader loader) {
+    public static InitializerLock of(ClassLoader loader) {
         return ALL.computeIfAbsent(loader, unknown -> new InitializerLock(
                 IDLE_POLLS, thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId())));
     }
@@ -55,7 +55,7 @@ final class InitializerLock {
      * @return false if the user has to go on without the lock, because the owner hangs or is blocked. The owner may
      *     need a real lock that this user holds, such as that of a class which the JVM is initializing.
      */
-    boolean acquire(Object user) {
+    public boolean acquire(Object user) {
         return tryAcquire(user) || !stuck && Watchdog.excusing(() -> awaitOwner(user));
     }
 
@@ -102,7 +102,7 @@ final class InitializerLock {
         return owner == user;
     }
 
-    synchronized void release() {
+    public synchronized void release() {
         runners.remove(Thread.currentThread());
         owner = runners.isEmpty() ? null : owner;
         changes++;

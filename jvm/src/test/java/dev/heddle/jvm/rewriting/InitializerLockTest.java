@@ -1,4 +1,4 @@
-package dev.heddle.jvm;
+package dev.heddle.jvm.rewriting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

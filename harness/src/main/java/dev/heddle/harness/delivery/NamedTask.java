@@ -1,8 +1,5 @@
-package dev.heddle.jvm;
+package dev.heddle.harness.delivery;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.world.Port;
 
@@ -50,7 +47,7 @@ public class NamedTask extends Task {
      * text.
      */
     public static final class ThreadStart extends NamedTask {
-        ThreadStart(Endpoint thread) {
+        public ThreadStart(Endpoint thread) {
             super(thread, TaskKind.START.label(), false);
         }
     }
