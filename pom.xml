@@ -24,6 +24,7 @@
     <module>invariants/raft</module>
     <module>minimizer</module>
     <module>report</module>
+    <module>tools/resolver</module>
     <module>jvm</module>
     <module>api</module>
     <module>system</module>
@@ -65,6 +66,8 @@
     <jline.version>3.26.3</jline.version>
     <jackson.version>2.21.2</jackson.version>
     <asm.version>9.9.1</asm.version>
+    <resolver.version>1.9.24</resolver.version>
+    <resolver.maven.version>3.9.10</resolver.maven.version>
     <archunit.version>1.4.1</archunit.version>
     <!-- The JUnit tags of the tests that run. The profile "checks" runs the others. -->
     <test.tier>!long</test.tier>

@@ -17,6 +17,13 @@
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-harness</artifactId>
     </dependency>
+    <!-- Runs in a separate JVM; see MavenArtifacts. -->
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-resolver</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>

@@ -36,8 +36,8 @@ public record Program(String mainClass, List<Path> classPath) {
     }
 
     /**
-     * Returns a program in Maven artifacts and their dependencies. The first use runs {@code mvn}, which must be on the
-     * {@code PATH}, and downloads from the repositories of your {@code settings.xml}.
+     * Returns a program in Maven artifacts and their dependencies. The first use downloads them from the
+     * repositories of your {@code settings.xml}.
      *
      * @param artifacts each is {@code GROUP:ARTIFACT:VERSION}, with an optional {@code :CLASSIFIER}
      * @throws IllegalArgumentException if the artifacts cannot be resolved

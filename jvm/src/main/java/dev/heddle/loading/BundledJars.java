@@ -61,6 +61,7 @@ public final class BundledJars {
      */
     static List<Path> libraryNestedIn(ClassPath classPath) {
         return classPath.entries().stream().filter(ClassPathEntry.Jar.class::isInstance)
+                .filter(outer -> !outer.path().getFileName().toString().startsWith("heddle-resolver"))
                 .flatMap(outer -> unpack(outer.path(), CacheFolder.ofUser(), List.of("")).stream())
                 .filter(jar -> Library.on(List.of(jar)) != null)
                 .toList();
@@ -71,7 +72,8 @@ public final class BundledJars {
         return unpack(outer, cache, Stream.of(folders).map(folder -> ROOT + folder + "/").toList());
     }
 
-    private static synchronized List<Path> unpack(Path outer, Path cache, List<String> prefixes) {
+    /** Returns the nested jars whose paths have one of the prefixes, as files. */
+    static synchronized List<Path> unpack(Path outer, Path cache, List<String> prefixes) {
         try (ZipFile zip = new ZipFile(outer.toFile())) {
             List<Path> unpacked = new ArrayList<>();
             for (ZipEntry entry : zip.stream().filter(entry -> entry.getName().endsWith(".jar")).toList()) {

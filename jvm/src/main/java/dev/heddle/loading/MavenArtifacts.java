@@ -2,23 +2,28 @@ package dev.heddle.loading;
 
 import dev.heddle.harness.fuzz.WholeFile;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * Finds the jars of Maven artifacts and of their dependencies. It asks the user's own Maven, which knows the user's
- * repositories, mirrors and credentials, and keeps the answer in the cache.
+ * Finds the jars of Maven artifacts and of their dependencies, and caches the result. Maven Resolver runs in a separate
+ * JVM, so that a download cannot change the state of the JDK that executions see, such as that of TLS.
  */
 public final class MavenArtifacts {
-    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath";
-    private static final List<String> TAGS = List.of("groupId", "artifactId", "version", "classifier");
+    private static final String RESOLVER = "dev.heddle.resolver.ResolverMain";
+    private static final String LIBRARIES = "META-INF/heddle/resolver/";
+    /** The system properties that the resolver inherits. */
+    private static final Pattern INHERITED = Pattern.compile("user\\.home|(maven|aether|https?|javax?\\.net)\\..*");
     private static final Pattern COORDINATES = Pattern.compile("[\\w.+-]+(:[\\w.+-]+){2,3}");
     private static final Map<List<String>, List<Path>> KNOWN = new ConcurrentHashMap<>();
 
@@ -28,27 +33,28 @@ public final class MavenArtifacts {
      * Returns the class path of some artifacts. Must be called outside of any simulation.
      *
      * @param artifacts each is {@code GROUP:ARTIFACT:VERSION}, with an optional {@code :CLASSIFIER}
-     * @throws LoadingException if an artifact has another form, if Maven is missing, or if Maven fails
+     * @throws LoadingException if an artifact has another form, or cannot be resolved
      */
     public static List<Path> resolve(List<String> artifacts) {
         return KNOWN.computeIfAbsent(artifacts, MavenArtifacts::lookUp);
     }
 
     private static List<Path> lookUp(List<String> artifacts) {
-        String pom = pom(artifacts);
+        artifacts.forEach(MavenArtifacts::requireCoordinates);
+        String names = String.join(", ", artifacts);
         // These versions do not always stand for the same jars.
-        Path kept = pom.matches(".*(-SNAPSHOT|>LATEST|>RELEASE)<.*")
+        Path kept = names.matches(".*(-SNAPSHOT|:LATEST|:RELEASE)\\b.*")
                 ? null
-                : CacheFolder.classPath(CacheFolder.ofUser(), new Checksum().add(pom).toString());
+                : CacheFolder.classPath(CacheFolder.ofUser(), new Checksum().add(names).toString());
         List<Path> jars = kept == null ? List.of() : read(kept);
         if (!jars.isEmpty()) {
             return jars;
         }
         try {
-            return askMaven(pom, kept);
+            return download(artifacts, System.getProperties(), kept);
         } catch (IOException e) {
-            throw new LoadingException("cannot get " + String.join(", ", artifacts) + " from Maven: " + e.getMessage()
-                    + "; check the coordinates and that mvn is on the PATH, or name the jars instead", e);
+            throw new LoadingException("cannot get " + names + " from Maven: " + e.getMessage()
+                    + "; check the coordinates and your settings.xml, or name the jars instead", e);
         }
     }
 
@@ -62,64 +68,77 @@ public final class MavenArtifacts {
         }
     }
 
-    private static String pom(List<String> artifacts) {
-        return artifacts.stream().map(MavenArtifacts::dependency).collect(Collectors.joining("",
-                "<project><modelVersion>4.0.0</modelVersion><groupId>dev.heddle</groupId>"
-                        + "<artifactId>program</artifactId><version>1</version><dependencies>",
-                "</dependencies></project>"));
-    }
-
-    private static String dependency(String artifact) {
+    private static void requireCoordinates(String artifact) {
         if (!COORDINATES.matcher(artifact).matches()) {
             throw new LoadingException("invalid Maven coordinates '" + artifact + "'; write GROUP:ARTIFACT:VERSION");
         }
-        String[] parts = artifact.split(":");
-        return IntStream.range(0, parts.length).mapToObj(i -> "<%1$s>%2$s</%1$s>".formatted(TAGS.get(i), parts[i]))
-                .collect(Collectors.joining("", "<dependency>", "</dependency>"));
     }
 
-    /** @param kept the file that gets the answer, or null */
-    private static List<Path> askMaven(String pom, Path kept) throws IOException {
-        Path folder = Files.createTempDirectory("heddle-maven-");
-        Path project = folder.resolve("pom.xml");
-        Path answer = folder.resolve("classpath");
+    /** @param kept the file that gets the classpath, or null */
+    static List<Path> download(List<String> artifacts, Properties system, Path kept) throws IOException {
+        Path result = Files.createTempFile("heddle-", ".classpath");
         try {
-            run("mvn", "-B", "-q", "-f", Files.writeString(project, pom).toString(), GOAL, "-DincludeScope=runtime",
-                    "-Dmdep.outputFile=" + answer);
+            List<String> command = new ArrayList<>(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+                    "-cp", resolverClasspath(), RESOLVER, result.toString()));
+            command.addAll(artifacts);
+            run(command, resolverProperties(system));
             if (kept != null) {
-                keep(Files.readAllBytes(answer), kept);
+                keep(Files.readAllBytes(result), kept);
             }
-            return read(answer);
+            return read(result);
         } finally {
-            for (Path temporary : List.of(project, answer, folder)) {
-                Files.deleteIfExists(temporary);
-            }
+            Files.delete(result);
         }
+    }
+
+    private static String resolverClasspath() throws IOException {
+        Path own = Resources.location(MavenArtifacts.class.getClassLoader(), TargetClassLoader.resourceOf(RESOLVER));
+        if (own == null) {
+            throw new IOException("dev.heddle:heddle-resolver is not on the classpath");
+        }
+        List<Path> libraries = Files.isDirectory(own)
+                ? List.of(own.resolve(LIBRARIES + "*"))
+                : BundledJars.unpack(own, CacheFolder.ofUser(), List.of(LIBRARIES));
+        return libraries.stream().map(jar -> jar + File.pathSeparator).collect(Collectors.joining()) + own;
+    }
+
+    private static Properties resolverProperties(Properties system) {
+        Properties properties = new Properties();
+        // heddle.jar also has Logback, about which SLF4J would warn.
+        properties.put("slf4j.internal.verbosity", "ERROR");
+        properties.put("aether.connector.http.useSystemProperties", "true");
+        Pattern.compile("-D([^=\\s]+)=(\\S*)").matcher(System.getenv().getOrDefault("MAVEN_OPTS", "")).results()
+                .forEach(option -> properties.put(option.group(1), option.group(2)));
+        system.stringPropertyNames().stream().filter(INHERITED.asMatchPredicate())
+                .forEach(name -> properties.put(name, system.getProperty(name)));
+        return properties;
     }
 
     private static void keep(byte[] answer, Path file) {
         try {
             WholeFile.write(file, answer);
         } catch (IOException unusable) {
-            // The cache is full or read-only, so the next run asks Maven again.
+            // The cache is full or read-only, so the next run resolves the artifacts again.
         }
     }
 
-    private static void run(String... command) throws IOException {
-        Process maven = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (BufferedReader output = maven.inputReader()) {
-            String errors = output.lines().map(line -> line.replaceAll("\\e\\[\\d*m|\\[ERROR]", "").strip())
-                    .collect(Collectors.joining(" "));
+    private static void run(List<String> command, Properties properties) throws IOException {
+        Process resolver = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (BufferedReader output = resolver.inputReader()) {
+            try (OutputStream input = resolver.getOutputStream()) {
+                properties.store(input, null);
+            }
+            String errors = output.lines().collect(Collectors.joining(": "));
             // onExit() needs the default executor of CompletableFuture, which may not run once a simulation has begun.
-            if (maven.waitFor() != 0) {
-                throw new IOException(
-                        errors.replaceFirst(".*?program:jar:1:? ", "").replaceFirst(" *-> \\[Help.*", ""));
+            if (resolver.waitFor() != 0) {
+                throw new IOException(errors);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } finally {
-            maven.destroy();
+            resolver.destroy();
         }
     }
 }

@@ -1,0 +1,70 @@
+package dev.heddle.resolver;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.maven.model.building.ModelBuildingException;
+import org.apache.maven.settings.building.SettingsBuildingException;
+import org.eclipse.aether.RepositoryException;
+import org.eclipse.aether.RepositorySystem;
+import org.eclipse.aether.RepositorySystemSession;
+import org.eclipse.aether.artifact.DefaultArtifact;
+import org.eclipse.aether.collection.CollectRequest;
+import org.eclipse.aether.graph.Dependency;
+import org.eclipse.aether.resolution.ArtifactResult;
+import org.eclipse.aether.resolution.DependencyRequest;
+import org.eclipse.aether.supplier.RepositorySystemSupplier;
+import org.eclipse.aether.util.artifact.JavaScopes;
+import org.eclipse.aether.util.filter.DependencyFilterUtils;
+
+/** Resolves the runtime classpath of some artifacts, in the order that a Maven project would have. */
+final class ResolverMain {
+    private ResolverMain() {}
+
+    /**
+     * Writes the classpath to a file, or prints the error and exits with 1. Standard input has further system
+     * properties, which may contain passwords.
+     *
+     * @param arguments the file, followed by each {@code GROUP:ARTIFACT:VERSION[:CLASSIFIER]}
+     */
+    public static void main(String[] arguments) throws IOException {
+        System.getProperties().load(System.in);
+        System.getenv().forEach((name, value) -> System.setProperty("env." + name, value));
+        List<Dependency> dependencies = Stream.of(arguments).skip(1).map(ResolverMain::dependency).toList();
+        try {
+            Files.writeString(Path.of(arguments[0]), classpath(dependencies));
+        } catch (RepositoryException | SettingsBuildingException | ModelBuildingException e) {
+            System.err.println(e.getMessage());
+            // Only the causes say why a download has failed.
+            Stream.iterate(e.getCause(), Objects::nonNull, Throwable::getCause).map(Throwable::getMessage)
+                    .filter(message -> message != null && !e.getMessage().contains(message))
+                    .reduce((outer, inner) -> outer.contains(inner) ? outer : inner).ifPresent(System.err::println);
+            System.exit(1);
+        }
+    }
+
+    private static Dependency dependency(String coordinates) {
+        String[] parts = coordinates.split(":");
+        String classifier = parts.length > 3 ? parts[3] : "";
+        return new Dependency(new DefaultArtifact(parts[0], parts[1], classifier, "jar", parts[2]), JavaScopes.COMPILE);
+    }
+
+    private static String classpath(List<Dependency> dependencies)
+            throws RepositoryException, SettingsBuildingException, ModelBuildingException {
+        MavenSettings settings = MavenSettings.read();
+        RepositorySystem system = new RepositorySystemSupplier().get();
+        RepositorySystemSession session = settings.newSession(system);
+        CollectRequest graph = new CollectRequest(
+                dependencies, List.of(), system.newResolutionRepositories(session, settings.repositories()));
+        DependencyRequest request =
+                new DependencyRequest(graph, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME));
+        return system.resolveDependencies(session, request).getArtifactResults().stream()
+                .map(ArtifactResult::getArtifact).filter(artifact -> artifact.getExtension().equals("jar"))
+                .map(artifact -> artifact.getFile().getAbsolutePath()).collect(Collectors.joining(File.pathSeparator));
+    }
+}
