@@ -1,6 +1,7 @@
 // The POM does not mention Heddle, and the tests are not compiled yet.
 def log = new File(basedir, 'build.log').text
 assert log.contains('flaky: com.example.FuturesTest#racy fails in')
+assert log.contains('heddle.nodes has no effect on the goal test')
 assert log.contains('It passes if')
 assert log =~ /replay it with: mvn dev.heddle:heddle-maven-plugin:\S+:test .*-Dstage=ci .*-Dheddle.schedule=target.heddle.test/
 assert log.contains('3 tests, 30 orders each: 1 flaky, 2 passed')

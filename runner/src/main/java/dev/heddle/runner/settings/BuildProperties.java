@@ -45,9 +45,7 @@ public final class BuildProperties {
         Properties file = junitFile();
         requireKnown(file.stringPropertyNames());
         requireKnown(System.getProperties().stringPropertyNames());
-        // JUnit's lookup falls back to the file, whose values must not count as overrides.
-        UnaryOperator<String> given = name -> System.getProperty(name) == null
-                && Objects.equals(properties.apply(name), file.getProperty(name)) ? null : properties.apply(name);
+        UnaryOperator<String> given = overrides(properties, file);
         SettingValues values = read(file::getProperty, Map.of()).overriddenBy(read(given, System.getenv()));
         for (Setting<?> setting : Settings.about(Setting.Topic.JVM)) {
             if (values.has(setting) && System.getProperty(setting.property()) == null) {
@@ -79,6 +77,27 @@ public final class BuildProperties {
             }
         }
         return values;
+    }
+
+    /**
+     * Returns a warning for each given setting that only scenarios have. Those in {@value #JUNIT_FILE} get none,
+     * because the build's scenarios read the same file.
+     *
+     * @param properties returns the value of a property, or null
+     */
+    public static List<String> ignoredByExistingTests(
+            UnaryOperator<String> properties, Map<String, String> environment) {
+        SettingValues given = read(overrides(properties, junitFile()), environment);
+        return Settings.all().stream().filter(given::has)
+                .filter(setting -> !setting.appliesTo(Setting.Scope.EXISTING_TESTS))
+                .map(setting -> given.spelling(setting) + " has no effect on existing tests; it applies to scenarios")
+                .toList();
+    }
+
+    /** Hides the values of the file, to which JUnit's lookup falls back. */
+    private static UnaryOperator<String> overrides(UnaryOperator<String> properties, Properties file) {
+        return name -> System.getProperty(name) == null
+                && Objects.equals(properties.apply(name), file.getProperty(name)) ? null : properties.apply(name);
     }
 
     /** Rejects the unknown ones among those properties that begin with {@value Setting#PREFIX}. */

@@ -110,6 +110,9 @@ public final class EmbeddedSuite {
         classes.keySet().forEach(type -> results.put(type, new CompletableFuture<>()));
         Thread suite = new Thread(() -> {
             try {
+                if (!classes.isEmpty()) {
+                    BuildProperties.ignoredByExistingTests(settings, System.getenv()).forEach(TestLog::print);
+                }
                 judgeAndSave(classes, new Build(settings), (type, verdicts) -> results.get(type).complete(verdicts));
             } catch (RuntimeException | Error e) {
                 results.values().forEach(future -> future.completeExceptionally(e));

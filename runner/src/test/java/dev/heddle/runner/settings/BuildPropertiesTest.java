@@ -41,6 +41,12 @@ class BuildPropertiesTest {
     }
 
     @Test
+    void existingTestsWarnAboutTheSettingsOfScenarios() {
+        assertEquals(List.of("HEDDLE_NODES has no effect on existing tests; it applies to scenarios"),
+                BuildProperties.ignoredByExistingTests(Map.of("heddle.seed", "8")::get, Map.of("HEDDLE_NODES", "3")));
+    }
+
+    @Test
     void aMisspeltNameIsRefusedWithTheNearestName() {
         assertEquals("unknown property -Dheddle.excutions; did you mean -Dheddle.executions?",
                 refusalOfProperty("heddle.excutions"));

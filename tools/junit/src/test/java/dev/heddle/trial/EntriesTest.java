@@ -49,6 +49,8 @@ import org.junit.runners.model.FrameworkMethod;
 import org.junit.runners.model.InitializationError;
 import org.junitpioneer.jupiter.ClearSystemProperty;
 import org.junitpioneer.jupiter.SetSystemProperty;
+import org.junitpioneer.jupiter.StdErr;
+import org.junitpioneer.jupiter.StdIo;
 import sbt.testing.AnnotatedFingerprint;
 import sbt.testing.Logger;
 import sbt.testing.Runner;
@@ -317,6 +319,13 @@ class EntriesTest {
         assertEquals(Map.of("passes", Status.Success, "isRejected", Status.Skipped),
                 inSbt("passes", "isRejected", "-Dheddle.acceptUnsupported=true"));
         assertNothingRanForReal();
+    }
+
+    @Test
+    @StdIo
+    void sbtWarnsAboutASettingOfScenarios(StdErr errors) {
+        inSbt("passes", "-Dheddle.nodes=3");
+        assertTrue(errors.capturedString().contains("heddle.nodes has no effect"), errors::capturedString);
     }
 
     @Test

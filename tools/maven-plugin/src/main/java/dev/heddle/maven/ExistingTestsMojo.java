@@ -68,6 +68,11 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     }
 
     @Override
+    final boolean warnsAboutOtherSettings() {
+        return calledDirectly() || !isBound(project(), "fuzz");
+    }
+
+    @Override
     final void run() throws IOException, MojoExecutionException, MojoFailureException {
         deleteSummaries(goalName(), project());
         // Plugins such as JaCoCo's set their properties in the copy of the project that has compiled the tests.

@@ -119,12 +119,17 @@ abstract class HeddleMojo extends AbstractMojo {
                 name -> session.getUserProperties().getProperty(name, session.getSystemProperties().getProperty(name)),
                 System.getenv());
         for (Setting<?> setting : Settings.all()) {
-            if (calledDirectly() && given.has(setting) && setting.topic() != Setting.Topic.JVM
+            if (warnsAboutOtherSettings() && given.has(setting) && setting.topic() != Setting.Topic.JVM
                     && !supportedSettings().contains(setting)) {
                 getLog().warn(given.spelling(setting) + " has no effect on the goal " + goalName());
             }
         }
         return ofPom.overriddenBy(given);
+    }
+
+    /** Returns false if a setting that this goal lacks is probably meant for another goal of the build. */
+    boolean warnsAboutOtherSettings() {
+        return calledDirectly();
     }
 
     /** Returns the settings that this goal applies, besides those of the JVM. */
