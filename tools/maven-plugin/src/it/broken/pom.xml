@@ -68,7 +68,6 @@
             <goals>
               <goal>replay</goal>
               <goal>fuzz</goal>
-              <goal>verify</goal>
             </goals>
           </execution>
         </executions>

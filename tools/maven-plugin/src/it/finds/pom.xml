@@ -65,7 +65,6 @@
             <goals>
               <goal>replay</goal>
               <goal>fuzz</goal>
-              <goal>verify</goal>
             </goals>
           </execution>
         </executions>

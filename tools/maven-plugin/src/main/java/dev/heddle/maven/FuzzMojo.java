@@ -19,10 +19,10 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Searches for violations in random executions of scenarios. Violations are saved, minimized and reported. This goal
- * fails the build, unless it can leave that to the goal <code>verify</code>.
+ * Searches for violations in random executions of scenarios. Violations are saved, minimized and reported. They fail
+ * the build, so this goal runs after the integration tests have cleaned up.
  */
-@Mojo(name = "fuzz", defaultPhase = LifecyclePhase.INTEGRATION_TEST,
+@Mojo(name = "fuzz", defaultPhase = LifecyclePhase.VERIFY,
         requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 final class FuzzMojo extends HeddleMojo {
     private static final long MOST_EXECUTIONS_OF_SHORT_RUN = 1_000;
@@ -51,17 +51,8 @@ final class FuzzMojo extends HeddleMojo {
             violations.addAll(report(report));
             errors.addAll(report.errors());
         }
-        failureFile().add(violations);
         requireNoErrors(errors);
-        if (calledDirectly() || !isVerifiedLater()) {
-            requireNoViolations(violations);
-        }
-    }
-
-    /** Returns true if this build is going to run the goal <code>verify</code>. */
-    private boolean isVerifiedLater() {
-        return isBound(project(), "verify")
-                && session().getGoals().stream().anyMatch(List.of("verify", "install", "deploy")::contains);
+        requireNoViolations(violations);
     }
 
     private Case fuzz(String scenario) throws IOException {

@@ -264,12 +264,6 @@ abstract class HeddleMojo extends AbstractMojo {
         return reports.toPath();
     }
 
-    /** Returns the file by which goal <code>fuzz</code> tells goal <code>verify</code> to fail. */
-    @SuppressWarnings("unchecked")
-    final FailureFile failureFile() {
-        return FailureFile.in(reports(), getPluginContext());
-    }
-
     final Path corpus() {
         return relative(values.get(Settings.CORPUS));
     }
