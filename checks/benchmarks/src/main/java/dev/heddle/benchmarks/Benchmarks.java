@@ -7,14 +7,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * A benchmark of deliveries, executions and replays per second, with plain Akka as the baseline. Started by
  * {@code checks/benchmarks/run}.
  */
 public final class Benchmarks {
-    private static final String USAGE = "usage: checks/benchmarks/run [--json] [--time DURATION] [--only FIGURE]";
+    private static final String USAGE = "usage: checks/benchmarks/run [--json] [--time DURATION]";
     private static final String ONE_JOB = "one worker";
     private static final String TWO_JOBS = "two workers";
 
@@ -28,14 +27,11 @@ public final class Benchmarks {
     public static void main(String[] args) throws IOException, InterruptedException {
         boolean json = false;
         String time = "35s";
-        String only = null;
         for (int i = 0; i < args.length; i++) {
             if (args[i].equals("--json")) {
                 json = true;
             } else if (args[i].equals("--time") && i + 1 < args.length) {
                 time = args[++i];
-            } else if (args[i].equals("--only") && i + 1 < args.length) {
-                only = args[++i];
             } else {
                 fail(USAGE);
             }
@@ -44,15 +40,8 @@ public final class Benchmarks {
         if (nanos == 0) {
             fail("invalid duration '" + time + "': " + Durations.FORM);
         }
-        List<String> keys = Stream.of(Throughput.values()).map(figure -> figure.key).toList();
         Benchmarks benchmarks = new Benchmarks();
-        if (only == null) {
-            benchmarks.measureAll(nanos);
-        } else if (keys.contains(only)) {
-            benchmarks.measureOne(Throughput.values()[keys.indexOf(only)], nanos);
-        } else {
-            fail("unknown figure '" + only + "' (known figures: " + String.join(", ", keys) + ")");
-        }
+        benchmarks.measureAll(nanos);
         System.out.println(json ? benchmarks.result : String.join("\n", benchmarks.lines));
         System.exit(0);
     }
@@ -81,13 +70,6 @@ public final class Benchmarks {
                 .put("controlledOverPlain", Json.rounded(overPlain))
                 .put("cores", Runtime.getRuntime().availableProcessors())
                 .put("jdk", Runtime.version().toString());
-    }
-
-    /** Measures one figure. As in a campaign, the JIT compiler then sees only one target and one timing model. */
-    private void measureOne(Throughput figure, long nanos) {
-        rates.add(figure.key, figure.probe());
-        rates.measureUntil(WallClock.nanos() + nanos);
-        addRate(figure.key, figure.key);
     }
 
     private void addRate(String key, String unit) {

@@ -27,7 +27,7 @@ enum Throughput {
 
     private static final int NODES = 4;
 
-    /** The name in JSON and for {@code --only}. */
+    /** The name in JSON. */
     final String key;
     final String unit;
 
