@@ -12,14 +12,12 @@ import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.report.export.JsonEvents;
-import dev.heddle.report.export.Mermaid;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Arrivals, internal steps and preemptions in the diagram and its exports. */
+/** Arrivals, internal steps and preemptions in the diagram and its export. */
 class MailboxDiagramTest {
     private static final NodeState UP = new NodeState(true, true, Map.of(), NodeState.DiskUse.NONE);
     private static final String GO = "deliver c1 -> n1 go #1";
@@ -60,22 +58,14 @@ class MailboxDiagramTest {
     }
 
     @Test
-    void theSequenceDiagramShowsThePreemption() {
-        assertEquals("""
-                sequenceDiagram
-                  actor p0 as c1
-                  participant p1 as n1
-                  Note over p0: 1. (0s) c1 asks n1 to go
-                  p0->>p1: 3. (0s) go
-                  Note over p1: preempted at Shop.java#58;7
-                  Note over p1: 5. (0s) n1 runs work #35;1
-                  Note over p1: 6. (0s) n1 resumes at Shop.java#58;7
-                """, new Mermaid().write(diagram));
+    void theOtherStepsHaveWords() {
+        assertEquals(List.of("c1 asks n1 to go", "n1 runs work #1", "n1 resumes at Shop.java:7"),
+                Stream.of(0, 4, 5).map(diagram.steps()::get).map(diagram::words).toList());
     }
 
     @Test
     void theJsonMarksPreemptionsAndInternalMessages() {
-        String json = new JsonEvents().write(diagram);
+        String json = JsonEvents.object(diagram).toString();
         assertTrue(json.contains("\"suspended\":true,\"preemptedAt\":\"Shop.java:7\""), json);
         assertTrue(json.contains("\"message\":2,\"meanwhile\":true"), json);
         assertTrue(json.contains("\"ended\":4,\"fate\":\"delivered\",\"internal\":true"), json);

@@ -43,8 +43,8 @@ final class CommandTree implements Runnable {
         COMMANDS.put("replay", () -> Output.withOptions(new ReplayCommand()));
         COMMANDS.put("minimize", () -> Output.withOptions(new MinimizeCommand()));
         COMMANDS.put("debug", () -> Output.withOptions(new DebugCommand()));
-        COMMANDS.put("report", () -> Output.withOptions(new ReportCommand()));
-        COMMANDS.put("export", () -> new ExportCommand().parser());
+        COMMANDS.put("report", () -> Output.withOptions(new RenderCommand.AsPage()));
+        COMMANDS.put("export", () -> Output.withOptions(new RenderCommand.AsJson()));
         COMMANDS.put("audit", () -> Output.withOptions(new AuditCommand()));
         COMMANDS.put("list", () -> Output.withOptions(new ListCommand()));
         COMMANDS.put(COMPLETION, AutoComplete.GenerateCompletion::new);

@@ -88,7 +88,7 @@ class ReportCommandTest {
         assertNull(run.json().get("report"));
         assertEquals("diverged", run.json().get("outcome"));
         assertFalse(Files.exists(folder.resolve("other.html")));
-        assertEquals(ExitCode.DIVERGED, CliRun.toy("export", "--mermaid", file.toString()).exit());
+        assertEquals(ExitCode.DIVERGED, CliRun.toy("export", file.toString()).exit());
     }
 
     @Test
@@ -102,9 +102,7 @@ class ReportCommandTest {
                 List.of("report", schedule("n9.schedule", HEAD + "\nboot n9\n").toString()),
                 "n9.schedule:9: event 1: unknown node 'n9'",
                 List.of("report", schedule("bug.schedule", HEAD.replace("-45", "") + GREETINGS).toString()),
-                "bug.schedule: unknown bug 'greedy'",
-                List.of("export", file), "choose one of --mermaid and --json",
-                List.of("export", file, "--mermaid", "--json"), "choose one of --mermaid and --json")
+                "bug.schedule: unknown bug 'greedy'")
                 .entrySet()) {
             CliRun run = CliRun.toy(bad.getKey().toArray(String[]::new));
             assertEquals(ExitCode.USAGE, run.exit(), run.toString());
@@ -116,13 +114,13 @@ class ReportCommandTest {
     @Test
     void anExportGoesToStandardOutputOrAFile() throws IOException {
         String file = greedy().toString();
-        CliRun mermaid = CliRun.toy("export", file, "--mermaid");
-        assertEquals(ExitCode.OK, mermaid.exit(), mermaid.toString());
-        assertTrue(mermaid.out().startsWith("sequenceDiagram\n"), mermaid.out());
+        CliRun printed = CliRun.toy("export", file);
+        assertEquals(ExitCode.OK, printed.exit(), printed.toString());
+        assertTrue(printed.out().startsWith("{\"heddleEvents\":1,"), printed.out());
         Path written = folder.resolve("toy.log");
-        CliRun toFile = CliRun.toy("export", file, "--mermaid", "-o", written.toString());
+        CliRun toFile = CliRun.toy("export", file, "-o", written.toString());
         assertEquals("", toFile.out());
-        assertTrue(Files.readString(written).startsWith("sequenceDiagram\n"));
+        assertTrue(Files.readString(written).startsWith("{\"heddleEvents\":1,"));
         Map<?, ?> events = CliRun.toy("export", file, "--json").json();
         assertEquals("toy", events.get("target"));
         assertEquals(6, ((List<?>) events.get("steps")).size());

@@ -1,4 +1,4 @@
-package dev.heddle.report.export;
+package dev.heddle.report;
 
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
@@ -12,24 +12,19 @@ import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.minimizer.EventShape;
-import dev.heddle.report.DiagramStep;
-import dev.heddle.report.SpaceTime;
 import dev.heddle.report.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** An execution as one JSON object, for programs; docs/trace-format.md describes its members. */
-public final class JsonEvents implements Export {
+public final class JsonEvents {
     /** The version of the format. */
     private static final int VERSION = 1;
 
-    @Override
-    public String write(SpaceTime execution) {
-        return object(execution) + "\n";
-    }
+    private JsonEvents() {}
 
-    /** Returns the execution as an object for embedding. */
+    /** Returns the execution as a JSON object. */
     public static Json object(SpaceTime execution) {
         Header header = execution.schedule().header();
         return new Json()

@@ -1,0 +1,112 @@
+package dev.heddle.cli;
+
+import dev.heddle.cli.option.ClassPathOption;
+import dev.heddle.cli.report.JsonParts;
+import dev.heddle.cli.report.ReplayVerdict;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.report.JsonEvents;
+import dev.heddle.report.json.Json;
+import dev.heddle.report.page.RecordedExecution;
+import dev.heddle.report.page.ReportPage;
+import dev.heddle.runner.RecordedReplay;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.Settings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A command that replays a saved schedule, and writes the execution in some format. */
+abstract sealed class RenderCommand extends Subcommand {
+    private static final String OUT = "--output";
+
+    @Parameters(paramLabel = "SCHEDULE", description = "The file to replay.")
+    String file;
+
+    @Option(names = {"-o", OUT}, paramLabel = "FILE", description = "The file to write.")
+    String out;
+
+    @Mixin
+    ClassPathOption classPath;
+
+    RenderCommand() {
+        super(Settings.about(Setting.Topic.CHECKS));
+    }
+
+    /** Writes an execution whose replay has completed, and prints the result. */
+    abstract void render(RecordedExecution execution, String headline, Json result);
+
+    @Override
+    public final Integer call() {
+        if (out != null) {
+            TextFile.check(OUT, out, file);
+        }
+        ScheduleFile source = readSchedule(file);
+        RecordedReplay replay = replay(source);
+        ReplayVerdict verdict = ReplayVerdict.of(source, replay.result());
+        // Showing a violation is a success.
+        int exit = verdict.exit() == ExitCode.VIOLATION ? ExitCode.OK : verdict.exit();
+        Json result = JsonParts.result(verdict.outcome(), exit, verdict.message())
+                .put("schedule", file).put("violation", verdict.violation());
+        Outcome outcome = replay.result().outcome();
+        if (outcome instanceof Outcome.Violated || outcome instanceof Outcome.Passed) {
+            render(replay.execution(), verdict.lines().get(0), result);
+        } else {
+            verdict.lines().forEach(output()::note);
+            output().result(result);
+        }
+        return exit;
+    }
+
+    private RecordedReplay replay(ScheduleFile source) {
+        if (source.schedule().events().isEmpty()) {
+            throw new UsageException(file + ": the schedule has no events; name one that 'fuzz' has saved");
+        }
+        String name = Path.of(file).getFileName().toString().replaceFirst("\\.schedule$", "");
+        try (ResolvedTarget target = environment().open(source.schedule().header(), classPath)) {
+            status().begins("replaying " + name);
+            return source.followed(() -> RecordedReplay.of(name, source.schedule(), target, null));
+        } catch (UsageException e) {
+            throw e.about(file);
+        }
+    }
+
+    /** {@code heddle report}. */
+    @Command(name = "report", description = "Write an HTML page about a saved schedule, by default beside it.")
+    static final class AsPage extends RenderCommand {
+        @Override
+        void render(RecordedExecution execution, String headline, Json result) {
+            String page = out == null ? Path.of(file).resolveSibling(execution.name() + ".html").toString() : out;
+            List<String> arguments = new ArrayList<>(List.of("replay", file));
+            arguments.addAll(settings().arguments(Settings.about(Setting.Topic.CHECKS)));
+            arguments.addAll(classPath.arguments());
+            ReportPage report = new ReportPage(List.of(execution), Launch.replayCommand(file, arguments), null);
+            TextFile.write(environment(), OUT, page, report.html());
+            output().detail(headline);
+            output().line("report: " + page);
+            output().result(result.put("report", page));
+        }
+    }
+
+    /** {@code heddle export}. */
+    @Command(name = "export", description = "Write all steps of a saved schedule as JSON, by default to stdout.")
+    static final class AsJson extends RenderCommand {
+        @Override
+        void render(RecordedExecution execution, String headline, Json result) {
+            TextFile.write(environment(), OUT, out == null ? TextFile.STANDARD_OUTPUT : out,
+                    JsonEvents.object(execution.diagram()) + "\n");
+            output().remark(headline);
+            if (out != null) {
+                output().result(result.put("export", out));
+            }
+        }
+    }
+}
