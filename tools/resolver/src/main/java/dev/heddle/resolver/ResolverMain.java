@@ -23,7 +23,7 @@ import org.eclipse.aether.util.artifact.JavaScopes;
 import org.eclipse.aether.util.filter.DependencyFilterUtils;
 
 /** Resolves the runtime classpath of some artifacts, in the order that a Maven project would have. */
-final class ResolverMain {
+public final class ResolverMain {
     private ResolverMain() {}
 
     /**
