@@ -96,6 +96,8 @@
   </dependencies>
 
   <properties>
+    <!-- The tests are those of heddle-akka, so the quick tier repeats only a few. -->
+    <test.tier>each-library</test.tier>
     <translated>${project.build.directory}/generated-sources/pekko</translated>
   </properties>
 
@@ -249,4 +251,13 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>checks</id>
+      <properties>
+        <test.tier>any() | none()</test.tier>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -39,4 +39,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>checks</id>
+      <properties>
+        <!-- Includes the long test of explanations, which would otherwise run only at night. -->
+        <test.tier>any() | none()</test.tier>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -53,4 +53,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>checks</id>
+      <properties>
+        <!-- Includes the long test of explanations, which would otherwise run only at night. -->
+        <test.tier>any() | none()</test.tier>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -25,11 +25,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Two threads in one object that is not thread-safe are a race, and nothing else is. */
 @ExtendWith(Rewritten.class)
+@Tag("long")
 class DataRaceTest {
 
     private static final int SEEDS = 60;

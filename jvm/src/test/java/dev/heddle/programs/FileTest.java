@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class FileTest {
     }
 
     @Test
+    @Tag("long")
     void randomOperations(@TempDir Path parent) throws Exception {
         for (long seed = 1; seed <= 40; seed++) {
             long own = seed;

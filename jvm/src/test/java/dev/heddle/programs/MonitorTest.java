@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -72,6 +73,7 @@ class MonitorTest {
     }
 
     @Test
+    @Tag("long")
     void aReleasedLockIsFreeWhileItsLastHolderWaits() {
         assertEquals("in at 0s", story(() -> {
             assertThrows(IllegalStateException.class, this::throwInside);

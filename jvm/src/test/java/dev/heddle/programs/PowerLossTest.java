@@ -28,11 +28,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import jdk.net.ExtendedSocketOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The effects of a killed process and of a loss of power on files and connections. */
 @ExtendWith(Rewritten.class)
+@Tag("long")
 class PowerLossTest {
     private static final String KILL = "at 1s crash n1";
     private static final String POWER_LOSS = KILL + " with power loss";

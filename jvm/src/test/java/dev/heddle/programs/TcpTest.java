@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -190,6 +191,7 @@ class TcpTest {
     }
 
     @Test
+    @Tag("long")
     void randomOperations() throws Exception {
         for (long seed = 1; seed <= 150; seed++) {
             long own = seed;

@@ -47,6 +47,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -230,6 +231,7 @@ class WaitingTest {
     }
 
     @Test
+    @Tag("long")
     void aLongLoopTakesTheTimeThatItIsCharged() {
         assertEquals("done at 3s", story(() -> {
             AtomicLong rounds = new AtomicLong();
@@ -251,6 +253,7 @@ class WaitingTest {
     }
 
     @Test
+    @Tag("long")
     void timePassesNoFasterForAVeryLongLoop() {
         assertEquals("done at 10s", story(() -> {
             for (int i = 0; i < 53_000_000; i++) {
@@ -311,6 +314,7 @@ class WaitingTest {
     }
 
     @Test
+    @Tag("long")
     void aHandoffBetweenSpinningThreadsTakesMicroseconds() {
         for (var take : List.<ObjIntConsumer<Turns>>of(Turns::byField, Turns::byHint, Turns::byLock)) {
             for (int players : List.of(2, 3)) {
@@ -355,6 +359,7 @@ class WaitingTest {
     }
 
     @Test
+    @Tag("long")
     void aLoopThatPollsUnderALockLetsTimePass() {
         assertEquals("list at 1s\nblock at 2s", story(() -> {
             List<String> lines = Collections.synchronizedList(new ArrayList<>());

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExplorationTest {
@@ -76,6 +77,7 @@ class ExplorationTest {
     }
 
     @Test
+    @Tag("long")
     void continuesWhileItFindsShorterExecutions() {
         int[] changes = {0};
         Mutation slow = changing(current -> {

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the minimizer's limits of time and steps, and requests to stop. */
@@ -92,6 +93,7 @@ class MinimizerLimitsTest {
     }
 
     @Test
+    @Tag("long")
     void timeLimitShortensExplorationButNotTheFinalPasses() {
         List<Integer> needed = IntStream.range(0, 20).mapToObj(i -> 7 * i).toList();
         AtomicLong clock = new AtomicLong();

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.raft.config.Bug;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Figure 3: the safety properties hold under network faults and crashes, and seeded bugs violate them. */
+@Tag("long")
 class SimulationTest {
 
     private static final int STEPS = 500;

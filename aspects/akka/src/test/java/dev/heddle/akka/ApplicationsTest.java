@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,11 +99,13 @@ class ApplicationsTest {
             route | | routed 5
             webSocket | | echo
             """)
+    @Tag("long")
     void applicationWithModules(String caseName, String events, String expected) throws ScheduleException {
         assertEquals(expected, run(MODULES, "Networked", Map.of("case", caseName), events));
     }
 
     @Test
+    @Tag("long")
     void aRouteOfAServiceHasNoRaces() {
         Target target = Rig.target(MODULES, "Networked", 1, NetworkKind.FIFO, Map.of("case", "busyRoute"));
         RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED);
@@ -117,6 +120,7 @@ class ApplicationsTest {
     }
 
     @Test
+    @Tag("long")
     void arteryAlsoDeliversAfterAShortPartition() throws ScheduleException {
         assertEquals("got 2 in second 8",
                 run(MODULES, "Networked", Map.of("case", "late", "remoting", "real"), "4s cut n2 -> n1; 8s heal all"));

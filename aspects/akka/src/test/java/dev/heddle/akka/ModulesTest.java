@@ -9,12 +9,14 @@ import dev.heddle.loading.TargetClassPath;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications start with Akka's modules on their class path and no configuration, and no failure is silent. */
+@Tag("long")
 class ModulesTest {
     private static final String STREAM = "akka-(actor|stream|protobuf)|scala-|config-|reactive-streams|ssl-config";
     private static final String ALL = "akka-|scala-|config-|reactive-streams|ssl-config|agrona|asn-one|lmdbjava";

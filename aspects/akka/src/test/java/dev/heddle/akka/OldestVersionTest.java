@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the same compiled scenarios on Akka 2.6.0 and Scala 2.12. */
+@Tag("long")
 class OldestVersionTest {
     private static TargetClassPath opened;
 

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tasks become events, regardless of their executor. */
+@Tag("each-library")
 class TasksTest {
     private static Rig run(String caseName, Script script) {
         return Rig.of("Tasks", caseName).run(script);

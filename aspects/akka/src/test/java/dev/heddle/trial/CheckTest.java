@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void theScheduleOfAnotherScenarioDoesNotMakeACheckPass(@TempDir Path folder) throws IOException {
         String other = scheduleOf("full", folder).toString();
         List<TestCase> cases = new CheckSettings().set("executions", 20).cases(
@@ -119,6 +121,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void reportsAFindWhenTheTimeForMinimizingIsUp() {
         String message = assertThrows(AssertionError.class,
                 () -> Heddle.settings().minimizeTime(Duration.ofMillis(1)).check(() -> {
@@ -130,6 +133,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void tellsSeveralScenariosOfAMethodApart() {
         Heddle.settings().executions(20).check(() -> full());
         assertThrows(AssertionError.class,
@@ -155,6 +159,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void refusesAScenarioInWhichNothingIsChecked() {
         assertEquals("the search checked nothing: the scenario has no properties (add one with always, never or"
                 + " eventually); no actor received a message after its start; clients issued no commands;"
@@ -198,6 +203,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void simulatesTheGivenLatencies() throws IOException {
         assertThrows(AssertionError.class,
                 () -> Heddle.settings().latency(Duration.ofSeconds(1), Duration.ofSeconds(2)).check(

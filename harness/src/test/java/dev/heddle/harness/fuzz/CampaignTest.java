@@ -60,6 +60,7 @@ class CampaignTest {
 
     @ParameterizedTest
     @MethodSource("strategies")
+    @Tag("long")
     void countsAreTheSameWithAnyNumberOfJobs(StrategyFactory strategy) {
         CampaignSetup setup = CampaignSetup.of(Bug.VOTES_TWICE, 700).strategy(strategy).goingOn();
         Tally one = setup.run().tally();

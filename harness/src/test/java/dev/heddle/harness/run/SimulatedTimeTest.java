@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class SimulatedTimeTest {
 
     @ParameterizedTest
     @CsvSource({"FIFO, PT0S", "UDP, PT0S", "FIFO, PT1S"})
+    @Tag("long")
     void findsReplayFromTheirInterventions(NetworkKind network, Duration reaction) throws Exception {
         ToyTarget target = ToyTarget.of(3, Bug.FORGETS).withReaction(reaction);
         RunOptions options = RunOptions.on(network).withTiming(new Timing(Timing.Model.SIMULATED, Latency.LOSSY))

@@ -8,6 +8,7 @@ import dev.heddle.jvm.rewriting.JdkRewriter;
 import dev.heddle.jvm.rewriting.Memory;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class AgentTest {
     }
 
     @Test
+    @Tag("long")
     void aJvmThatIsStartedWithTheAgentNeedNotAttach(@TempDir Path folder) throws Exception {
         assertEquals("installed", outputWithoutAttaching(AgentJar.flag(folder.resolve("agent.jar"))));
     }

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -31,6 +32,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Compares the running JDK with the inventory in docs/boundary.md, and with the interceptions. */
+@Tag("long")
 class BoundaryTest {
     private static final Pattern ENTRY = Pattern.compile("(?m)^- `([^`]+)`(?::((?:.|\\n  )*))?");
 

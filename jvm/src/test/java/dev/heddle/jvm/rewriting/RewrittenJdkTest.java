@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import net.bytebuddy.agent.Installer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ class RewrittenJdkTest {
     /** Without its own verifier, the JVM passes a loaded class to the agent without frames. */
     @ParameterizedTest
     @CsvSource({"before, -", "after, -", "before, +", "after, +"})
+    @Tag("long")
     void eachClassIsValid(String loaded, String verifierOfJvm, @TempDir Path folder) throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 AgentJar.flag(folder.resolve("agent.jar")), "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",

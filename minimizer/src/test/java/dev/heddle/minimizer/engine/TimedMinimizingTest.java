@@ -26,6 +26,7 @@ import dev.heddle.minimizer.pass.Passes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,6 +58,7 @@ class TimedMinimizingTest {
 
     @ParameterizedTest
     @EnumSource(NetworkKind.class)
+    @Tag("long")
     void resultsCanBeReplayed(NetworkKind network) {
         Rng rng = new Rng(1);
         for (int i = 0; i < 50; i++) {

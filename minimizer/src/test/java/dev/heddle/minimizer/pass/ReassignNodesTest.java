@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses {@link PassesTest#STORY}, in which n2 sends A to n3 and n1, n1 answers B, and n2 then sends C. */
+@Tag("long")
 class ReassignNodesTest {
     private static final String BOOTED = "boot n1; boot n2; boot n3; fire n3 T #1; crash n3; ";
     private static final String SENT = BOOTED + "fire n2 T #1; deliver n2 -> n3 A #1; ";

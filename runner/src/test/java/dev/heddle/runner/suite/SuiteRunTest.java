@@ -27,6 +27,7 @@ import org.junitpioneer.jupiter.ClearSystemProperty;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** The verdicts of tests that fail, hang, or leave the simulation. */
+@Tag("long")
 class SuiteRunTest {
     private static final String PACKAGE = "dev.heddle.awkward.";
 
@@ -79,7 +80,6 @@ class SuiteRunTest {
     }
 
     @Test
-    @Tag("long")
     void noTestKeepsTheOthersFromRunning() {
         Map<String, TestVerdict> verdicts = test("Awkward", 3, RunControl.NONE);
         assertOutcome(Kind.FAILED, verdicts.get("alwaysFails"));
@@ -102,7 +102,6 @@ class SuiteRunTest {
     }
 
     @Test
-    @Tag("long")
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
     void aLivelockFailsAndItsThreadEnds() {
         Map<String, TestVerdict> verdicts = test("Endless", 2, RunControl.NONE);
@@ -177,14 +176,12 @@ class SuiteRunTest {
     }
 
     @Test
-    @Tag("long")
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "6s")
     void aLivelockInOnlyTheFixedOrderIsFlaky() {
         assertOutcome(Kind.FLAKY, test("RacyLoop", 10, RunControl.NONE).get("dependsOnChance"));
     }
 
     @Test
-    @Tag("long")
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
     void aLoopInAnotherThreadFails() {
         TestVerdict verdict = test("Background", 1, RunControl.NONE).get("leavesALoopBehind");

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The explanations of failures among plain threads. */
+@Tag("long")
 class ThreadDiagnosisTest {
     private void assertExplained(String className, String test, String pattern) throws ClassNotFoundException {
         Class<?> type = Class.forName("dev.heddle.awkward." + className, false, getClass().getClassLoader());

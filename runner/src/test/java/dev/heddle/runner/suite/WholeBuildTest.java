@@ -33,11 +33,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** A suite as a team runs it: with a time budget, known flaky tests, several workers, and in parts. */
+@Tag("long")
 class WholeBuildTest {
     private static final String PACKAGE = "dev.heddle.awkward.";
     private static final String FLAKY = "waitsTooBriefly";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each application has a bug that every seed must find within a few executions, and that replays. */
+@Tag("long")
 class VerdictsTest {
     private static final int SEEDS = 3;
 
@@ -72,7 +73,6 @@ class VerdictsTest {
     }
 
     @Test
-    @Tag("long")
     void anEndIsJudgedIfSomeNodesShowNoView() {
         breaks(PartlyHidden.class, "always-broken", 1);
     }

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A search tells finds apart, goes on past accepted ones, and says which situations it has missed. */
+@Tag("long")
 class CausesTest {
 
     @TempDir

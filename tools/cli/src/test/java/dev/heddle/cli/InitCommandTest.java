@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class InitCommandTest {
 
     @ParameterizedTest
     @CsvSource({"createDirectories, " + ExitCode.OK, "createDirectory, " + ExitCode.VIOLATION})
+    @Tag("long")
     void theScenarioFailsOnlyIfTheApplicationCannotRestart(String method, int exit) throws IOException {
         Path application = application("java.nio.file.Files." + method + "(java.nio.file.Path.of(\"shop-data\"));");
         compile(application, write(SCENARIO, scenario()));

@@ -7,10 +7,12 @@ import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Invariants can be switched off by name, and a violation of a built-in one tells how. */
+@Tag("long")
 class InvariantOptionTest {
     @TempDir
     private Path out;

@@ -7,10 +7,12 @@ import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sockets of existing tests are perfect unless heddle.properties has the key {@code network}. */
+@Tag("long")
 class NetworkSettingTest {
     @TempDir
     private Path out;

@@ -8,10 +8,12 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files and the logging backends of processes, as properties see them. */
+@Tag("long")
 class OwnMachinesTest {
     private static final String LOGBACK = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(jar -> jar.matches(".*(logback-(classic|core)|slf4j-api)[^/]*\\.jar"))

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junitpioneer.jupiter.SetSystemProperty;
@@ -237,6 +238,7 @@ class ReplayCommandTest {
 
     @Test
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
+    @Tag("long")
     void aHandlerThatHangsIsRejectedAndItsThreadLeftBehind() {
         CliRun run = replay(violating, "--bug", ToyTargets.HANGING);
         assertEquals(ExitCode.REJECTED, run.exit());

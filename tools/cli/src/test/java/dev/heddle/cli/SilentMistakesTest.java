@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A search finds races, leaks and narrow windows without a property for them, and says what it has not covered. */
+@Tag("long")
 class SilentMistakesTest {
     static final String CLUSTER = BundledJars.unpack("cluster", BundledJars.AKKA).stream().map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator));

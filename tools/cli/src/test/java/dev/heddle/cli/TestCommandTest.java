@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junitpioneer.jupiter.SetSystemProperty;
@@ -95,6 +96,7 @@ class TestCommandTest {
     }
 
     @Test
+    @Tag("long")
     void findsTheTestsOfAProjectThatDependsOnHeddle() {
         CliRun run = test("OwnFutures#sound", "--executions", "1", "--classpath", "../junit/target/classes");
 
@@ -112,6 +114,7 @@ class TestCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aPartWithOnlySkippedTestsPassesButTheWholeRunDoesNot() {
         List<CliRun> parts = Stream.of("1/2", "2/2")
                 .map(share -> test("dev.heddle.cases.OnlySkipped", "--executions", "1", "--share", share)).toList();
@@ -125,6 +128,7 @@ class TestCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aTestThatEndsTheJvmCannotBeAccepted() {
         CliRun run = test("SometimesExits", "--executions", "30", "--accept-unsupported");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
@@ -132,6 +136,7 @@ class TestCommandTest {
     }
 
     @Test
+    @Tag("long")
     void anUnsupportedTestFailsTheRunUnlessItIsAccepted() throws IOException {
         CliRun refused = test("PartlyUnsupported", "--executions", "1");
         assertEquals(ExitCode.REJECTED, refused.exit(), refused.toString());

@@ -46,6 +46,7 @@ class YardsticksTest {
     }
 
     @Test
+    @Tag("long")
     void searchThatCannotTriggerABugNamesTheRequiredSettings(@TempDir Path out) {
         CliRun run = distribution(
                 "fuzz", "raft", "--bug", "raft-66", "--executions", "40", "--seed", "1", "--out", out.toString());

@@ -11,6 +11,7 @@ class DiningPhilosophersTest {
     }
 
     @Test
+    @Tag("long")
     void noPhilosopherStarvesIfOneReachesRightFirst() {
         Bundled.of("dining-philosophers").isSilent(300);
     }

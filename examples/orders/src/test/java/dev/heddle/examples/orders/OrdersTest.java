@@ -9,6 +9,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.examples.orders.Orders.Cancel;
 import dev.heddle.examples.orders.Orders.Place;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OrdersTest {
@@ -28,6 +29,7 @@ class OrdersTest {
     }
 
     @Test
+    @Tag("long")
     void findsTheCancellationThatOvertakesTheCharge() {
         AssertionError found = assertThrows(AssertionError.class, () -> Heddle.check(() -> saga(false)));
         assertTrue(found.getMessage().startsWith("cancelled-orders-are-free violated by orders, bank"),

@@ -57,6 +57,7 @@ class ShoppingCartTest {
     /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */
     @Test
     @Tag("story")
+    @Tag("long")
     void findsASnapshotThatChangesWhileItIsSaved() {
         StoryFile.check(finds("state-survives-restart violated by cart", () -> classic(Mistake.SAVES_LIVE_STATE)));
     }

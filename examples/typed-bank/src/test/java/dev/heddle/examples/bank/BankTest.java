@@ -120,6 +120,7 @@ class BankTest {
 
     @Test
     @Tag("story")
+    @Tag("long")
     void savedSchedulesReproduceAViolation() throws IOException, ScheduleException {
         try (Stream<Path> files = Files.list(FOLDER.resolve("schedules"))) {
             for (Path file : files.filter(path -> path.toString().endsWith(".schedule")).sorted().toList()) {
