@@ -473,13 +473,6 @@
         <module>checks/cluster-defects</module>
       </modules>
     </profile>
-    <!-- The quick and the long tests in one build, as in CI. It follows "checks" in order to override its tier. -->
-    <profile>
-      <id>both-tiers</id>
-      <properties>
-        <test.tier>!(long &amp; story)</test.tier>
-      </properties>
-    </profile>
     <!-- The Gradle plugin, which needs a large download. -->
     <profile>
       <id>gradle</id>
