@@ -35,9 +35,6 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     /** The file name of the page about the whole search. */
     public static final String CAMPAIGN_PAGE = "campaign.html";
 
-    /** The time that an interrupted campaign has to finish its running executions. */
-    private static final long GRACE_NANOS = 2_000_000_000L;
-
     /**
      * The options of a run.
      *
@@ -53,7 +50,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         target.source().remark().ifPresent(context.listener()::note);
         CampaignOptions options = plan.campaign();
         Campaign campaign = new Campaign(target::forWorker, options, plan.distribution().queue(options))
-                .accepting(plan.accepted());
+                .accepting(plan.accepted()::contains);
         context.control().onStop(campaign::stop);
         CampaignObserver observer = new CampaignObserver(campaign);
         context.listener().debug("a campaign with strategy " + options.strategy().id() + ", "
@@ -86,10 +83,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     private CampaignResult search(Campaign campaign, CampaignObserver observer) {
         try {
             return campaign.run(observer);
-        } catch (OverdueException e) {
-            return new CampaignResult(CampaignResult.Ending.STOPPED, campaign.finds(), campaign.tally());
         } catch (Throwable e) {
-            campaign.stop();
             observer.finds.save(campaign.finds()).stream().map(SavedFind::schedule).filter(Objects::nonNull)
                     .forEach(file -> context.listener().note("found before the following error: " + file));
             if (e.getCause() instanceof UsageException refused) {
@@ -178,11 +172,6 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 : find.schedule().getFileName().toString().replaceFirst("\\.schedule$", "") + ".html";
     }
 
-    /** Thrown if an execution does not end soon after the run was told to stop. */
-    private static final class OverdueException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
-
     /** Saves finds and reports progress while a campaign runs. */
     private final class CampaignObserver implements Runnable {
         private final Campaign campaign;
@@ -191,7 +180,6 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         private final Optional<CodeUnderTest> code = target.source().factory().code();
         private final SortedMap<Long, Integer> growth = new TreeMap<>();
         private long nanosToFind;
-        private long stopNanos;
 
         CampaignObserver(Campaign campaign) {
             this.campaign = campaign;
@@ -222,12 +210,6 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 nanosToFind = nanos();
             }
             finds.save(campaign.finds());
-            if (context.control().stopRequested()) {
-                stopNanos = stopNanos == 0 ? nanos() : stopNanos;
-                if (nanos() - stopNanos > GRACE_NANOS) {
-                    throw new OverdueException();
-                }
-            }
             sampleBranches();
             Tally counts = campaign.tally();
             List<String> lines = new ArrayList<>(plan.distribution().processes(counts));

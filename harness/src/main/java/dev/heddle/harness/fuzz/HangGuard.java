@@ -11,6 +11,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Runs work on a separate thread and abandons the thread if it hangs, because threads cannot be stopped. */
@@ -49,11 +50,17 @@ public final class HangGuard {
      * @throws CancellationException if the work was cancelled; its thread is still running
      */
     public static <T> T call(Callable<T> work, List<Watchdog.Progress> measures, BooleanSupplier cancelled) {
+        return call(work, measures, cancelled, ThreadSample::of);
+    }
+
+    /** @param sampler takes samples of a thread that makes no progress */
+    static <T> T call(Callable<T> work, List<Watchdog.Progress> measures, BooleanSupplier cancelled,
+            Function<Thread, ThreadSample> sampler) {
         FutureTask<T> task = new FutureTask<>(work);
         Thread thread = new Thread(task, "heddle-watched");
         thread.setDaemon(true);
         List<Watchdog> watchdogs =
-                measures.stream().map(progress -> new Watchdog(thread, progress, ThreadSample::of)).toList();
+                measures.stream().map(progress -> new Watchdog(thread, progress, sampler)).toList();
         thread.start();
         while (true) {
             try {

@@ -1,54 +1,66 @@
 package dev.heddle.harness.fuzz;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** The executions of one process, in order: all, or every n-th. */
+/** The executions of a scenario or a test class that one process runs, in order, until its budget is used up. */
 public final class LocalQueue implements ExecutionQueue {
-    private final long step;
+    private final Range range;
     private final long timeNanos;
     private final LongSupplier clock;
     private final long startNanos;
-    private final AtomicLong next;
+    private long next;
     /** The number of the first execution that is not needed. */
-    private final AtomicLong bound;
-    private volatile boolean stopped;
+    private long bound;
 
-    /**
-     * Creates a queue of every {@code step}-th execution. The campaign's time limit starts now.
-     *
-     * @param first the number of the first execution, from 0
-     */
+    /** The execution numbers {@code first}, {@code first + step}, and so on, that are less than {@code end}. */
+    public record Range(long first, long step, long end) {}
+
+    /** Creates a queue of every {@code step}-th execution of a scenario. */
     public LocalQueue(CampaignOptions options, long first, long step) {
-        this(options, first, step, WallClock::nanos);
+        this(new Range(first, step, options.executions()), options.timeNanos(), WallClock::nanos);
     }
 
-    LocalQueue(CampaignOptions options, long first, long step, LongSupplier clock) {
-        this.step = step;
+    /** @param timeNanos the time limit, which starts now */
+    public LocalQueue(Range range, long timeNanos, LongSupplier clock) {
+        this.range = range;
+        this.timeNanos = timeNanos;
         this.clock = clock;
-        timeNanos = options.timeNanos();
         startNanos = clock.getAsLong();
-        next = new AtomicLong(first);
-        bound = new AtomicLong(options.executions());
+        next = range.first;
+        bound = range.end;
+    }
+
+    /** Returns true if the budget allows another execution. The first always runs, even after a slow start. */
+    public synchronized boolean hasNext() {
+        return next < bound && (next == range.first || nanosLeft() >= 0);
     }
 
     @Override
-    public long next() {
-        long number = next.getAndAdd(step);
-        // The first execution always runs, so that a slow start does not use up a short time limit.
-        boolean inTime = number < step || clock.getAsLong() - startNanos <= timeNanos;
-        return !stopped && inTime && number < bound.get() ? number : -1;
-    }
-
-    @Override
-    public void found(Find find, boolean last) {
-        if (last) {
-            bound.accumulateAndGet(find.execution(), Math::min);
+    public synchronized long next() {
+        if (!hasNext()) {
+            return -1;
         }
+        next += range.step;
+        return next - range.step;
+    }
+
+    /** Returns the number of executions that have been handed out. */
+    public synchronized long taken() {
+        return next / range.step;
+    }
+
+    /** Returns the real time until the limit, which may be negative. */
+    public long nanosLeft() {
+        return timeNanos - (clock.getAsLong() - startNanos);
     }
 
     @Override
-    public void stop() {
-        stopped = true;
+    public synchronized void found(Find find, boolean last) {
+        bound = last ? Math.min(bound, find.execution()) : bound;
+    }
+
+    @Override
+    public synchronized void stop() {
+        bound = 0;
     }
 }

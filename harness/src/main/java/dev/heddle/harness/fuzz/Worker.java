@@ -3,7 +3,6 @@ package dev.heddle.harness.fuzz;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
-import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.StepListener;
@@ -13,71 +12,46 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
-/** A thread of a campaign, with its own coordinator and target. */
-final class Worker extends Thread {
-    private final Campaign campaign;
+/** The executions of one thread of a search, on its own coordinator and target. */
+final class Worker {
     private final CampaignOptions options;
+    private final Heartbeat heartbeat = new Heartbeat();
     /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
-    private final Watchdog watchdog;
-    private final Heartbeat heartbeat = new Heartbeat();
     private volatile Coordinator coordinator;
-    private volatile boolean abandoned;
-    private volatile long current;
-    private volatile long executions;
-    private volatile long deliveries;
-    private volatile long commands;
-    private volatile long answers;
-    private volatile Extent extent = Extent.NONE;
+    private volatile long current = -1;
+    private volatile Tally tally = Tally.NONE;
 
-    Worker(Campaign campaign, String name) {
-        super(name);
-        setDaemon(true);
-        this.campaign = campaign;
-        options = campaign.options();
-        current = -1;
-        watchdog = new Watchdog(this, Watchdog.Progress.ofSteps(heartbeat), campaign.sampler());
+    Worker(CampaignOptions options) {
+        this.options = options;
     }
 
-    @Override
-    public void run() {
-        try {
-            Target target = campaign.targets().get();
-            settings = options.settings().withWorkload(target.workload());
-            List<Invariant> checked = target.invariants(options.invariants());
-            try (Coordinator own = new Coordinator(target, checked, options.run())) {
-                coordinator = own;
-                heartbeat.of(own);
-                for (long i = campaign.take(); i >= 0; i = campaign.take()) {
-                    execute(i);
-                }
-            }
-        } catch (Throwable unexpected) {
-            if (!abandoned) {
-                campaign.crashed(unexpected);
+    /** Runs executions until the supplier returns a negative number. */
+    void run(Target target, LongSupplier numbers, Consumer<Find> failures) {
+        settings = options.settings().withWorkload(target.workload());
+        try (Coordinator own = new Coordinator(target, target.invariants(options.invariants()), options.run())) {
+            coordinator = own;
+            heartbeat.of(own);
+            for (long i = numbers.getAsLong(); i >= 0; i = numbers.getAsLong()) {
+                execute(i).ifPresent(failures);
             }
         }
     }
 
-    private void execute(long i) {
-        current = i;
-        executions = executions + 1;
-        NumberedExecution execution = new NumberedExecution(options.header().seed(), i);
-        Outcome outcome = run(execution);
-        deliveries = deliveries + coordinator.world().deliveries();
-        Find find = outcome instanceof Outcome.Passed ? null : find(outcome);
-        extent = extent.plus(Extent.ofLast(coordinator, find == null ? "" : find.cause()));
-        for (ClientEvent event : coordinator.world().clients()) {
-            if (event instanceof ClientEvent.Answered) {
-                answers = answers + 1;
-            } else {
-                commands = commands + 1;
-            }
-        }
-        if (find != null) {
-            campaign.found(find);
-        }
+    private Optional<Find> execute(long number) {
+        current = number;
+        tally = tally.plus(new Tally(1, 0, 0, 0, Extent.NONE, 0));
+        Outcome outcome = run(new NumberedExecution(options.header().seed(), number));
+        Optional<Find> failure = outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(find(outcome));
+        List<ClientEvent> events = coordinator.world().clients();
+        long replies = events.stream().filter(ClientEvent.Answered.class::isInstance).count();
+        tally = tally.plus(new Tally(0, coordinator.world().deliveries(), events.size() - replies, replies,
+                Extent.ofLast(coordinator, failure.map(Find::cause).orElse("")), 0));
+        return failure;
     }
 
     private Outcome run(NumberedExecution execution) {
@@ -91,10 +65,6 @@ final class Worker extends Thread {
     /** Returns the current execution as a find. Other threads may call this only while the worker hangs. */
     private Find find(Outcome outcome) {
         Header h = options.header();
-        if (current < 0) {
-            // The worker hangs before its first execution, so the find gets the next number.
-            return new Find(campaign.upcoming(), outcome, new Schedule(h, List.of()));
-        }
         try {
             Header own =
                     h.withSeed(coordinator.world().seed()).withServers(coordinator.world().port().servers().values())
@@ -111,15 +81,17 @@ final class Worker extends Thread {
     /**
      * Aborts the current execution, and returns it as a find. Leaves out the events if creating their texts hangs as
      * well.
+     *
+     * @param upcoming the number that the failure gets if the worker hangs before its first execution
      */
-    Find hung(UncontrolledBehavior uncontrolled) {
+    Find hung(UncontrolledBehavior uncontrolled, long upcoming) {
         Outcome outcome = new Outcome.Rejected(uncontrolled);
+        Find bare = new Find(hasBegun() ? current : upcoming, outcome, new Schedule(options.header(), List.of()));
         try {
-            return HangGuard.call(() -> find(outcome), () -> 1);
+            return hasBegun() ? HangGuard.call(() -> find(outcome), () -> 1) : bare;
         } catch (Exception unwritable) {
-            return new Find(Math.max(current, 0), outcome, new Schedule(options.header(), List.of()));
+            return bare;
         } finally {
-            abandoned = true;
             if (coordinator != null) {
                 coordinator.world().threads().abort();
             }
@@ -131,12 +103,12 @@ final class Worker extends Thread {
         return current >= 0;
     }
 
-    UncontrolledBehavior hangs() {
-        return watchdog.check();
+    Watchdog.Progress progress() {
+        return Watchdog.Progress.ofSteps(heartbeat);
     }
 
     /** Returns the running totals. Any thread may call this method. */
     Tally tally() {
-        return new Tally(executions, deliveries, commands, answers, extent, 0);
+        return tally;
     }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -104,9 +105,6 @@ class CampaignOfBrokenTargetTest {
     /** A find in a slow execution is kept even if a higher-numbered execution hangs. */
     @Test
     void aHangDoesNotLoseWhatLowerExecutionsFind() throws InterruptedException {
-        CountDownLatch hangs = new CountDownLatch(1);
-        CountDownLatch firstStepMayEnd = new CountDownLatch(1);
-        CountDownLatch secondStep = new CountDownLatch(1);
         CountDownLatch noticed = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         AtomicReference<Thread> hanging = new AtomicReference<>();
@@ -115,28 +113,18 @@ class CampaignOfBrokenTargetTest {
         ToyTarget target = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> {
             if (world.seed() != lowestSeed) {
                 hanging.set(Thread.currentThread());
-                hangs.countDown();
                 await(release);
-            } else if (firstStepMayEnd.getCount() > 0) {
-                await(firstStepMayEnd);
             } else {
-                secondStep.countDown();
                 await(noticed);
                 world.port().failed(new Failure(node.index(), node.name(), new IllegalStateException()));
             }
         });
         CampaignOptions options = CampaignSetup.of(Bug.NONE, 10).with(target).jobs(2).options();
-        Campaign campaign = campaign(() -> target, options, cpu);
-        // A watchdog checks before each tick, and takes its first sample of a step in the second check that sees it.
-        int[] ticks = {0, 0};
+        Campaign campaign = campaign(() -> target, options,
+                thread -> thread == hanging.get() ? cpu.addAndGet(LIMIT_NANOS) : 0);
         CampaignResult result = campaign.run(() -> {
             if (!campaign.finds().isEmpty()) {
                 noticed.countDown();
-            } else if (hangs.getCount() == 0 && firstStepMayEnd.getCount() > 0 && ticks[0]++ == 2) {
-                cpu.set(LIMIT_NANOS / 2);
-                firstStepMayEnd.countDown();
-            } else if (secondStep.getCount() == 0 && ticks[1]++ == 2) {
-                cpu.set(LIMIT_NANOS);
             }
         });
         assertInstanceOf(Outcome.Violated.class, result.finds().get(0).outcome());
@@ -190,9 +178,12 @@ class CampaignOfBrokenTargetTest {
 
     /** Returns a campaign whose workers all report the given CPU time. */
     private static Campaign campaign(Supplier<Target> targets, CampaignOptions options, AtomicLong cpu) {
-        return new Campaign(targets, options, new LocalQueue(options, 0, 1), () -> 0,
-                worker -> new ThreadSample(ThreadSample.Activity.RUNNING, 0, cpu.get(), 0, 0,
-                        new ThreadSample.Heap(0, 0)));
+        return campaign(targets, options, thread -> cpu.get());
+    }
+
+    private static Campaign campaign(Supplier<Target> targets, CampaignOptions options, ToLongFunction<Thread> cpu) {
+        return new Campaign(targets, options, new LocalQueue(options, 0, 1), thread -> new ThreadSample(
+                ThreadSample.Activity.RUNNING, 0, cpu.applyAsLong(thread), 0, 0, new ThreadSample.Heap(0, 0)));
     }
 
     private static void await(CountDownLatch latch) {

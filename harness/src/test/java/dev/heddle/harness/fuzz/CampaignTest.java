@@ -118,12 +118,11 @@ class CampaignTest {
     void timeLimitEndsTheCampaign() {
         AtomicLong now = new AtomicLong();
         CampaignOptions options = CampaignSetup.of(Bug.NONE, Long.MAX_VALUE).nanos(100).jobs(2).options();
-        Campaign campaign = new Campaign(
-                () -> ToyTarget.of(3, Bug.NONE), options, new LocalQueue(options, 0, 1, now::get), now::get,
-                ThreadSample::of);
+        LocalQueue queue = new LocalQueue(new LocalQueue.Range(0, 1, Long.MAX_VALUE), options.timeNanos(), now::get);
+        Campaign campaign = new Campaign(() -> ToyTarget.of(3, Bug.NONE), options, queue);
         CampaignResult result = campaign.run(() -> now.addAndGet(60));
         assertEquals(Ending.BUDGET, result.ending());
-        assertTrue(result.tally().nanos() > 100);
+        assertTrue(now.get() > 100);
     }
 
     @Test

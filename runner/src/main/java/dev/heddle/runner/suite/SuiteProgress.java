@@ -15,10 +15,8 @@ import java.util.concurrent.TimeUnit;
 record SuiteProgress(double done, long tests, long orders, long failing, long nanosLeft) {
     private static final int BAR_WIDTH = 20;
 
-    /** @param nanosLeft the real time until the limit of the plan, even if that is {@link OrderPlan#UNTIMED} */
-    static SuiteProgress of(List<ClassRun> runs, OrderPlan plan, long nanosLeft) {
+    static SuiteProgress of(List<ClassRun> runs, OrderPlan plan, long spentNanos) {
         List<ClassSearch.Outlook> outlooks = runs.stream().map(ClassRun::outlook).toList();
-        long spentNanos = plan.nanos() - nanosLeft;
         double done = plan.isTimed() ? Math.min(1, (double) spentNanos / plan.nanos()) : outlooks.stream()
                 .mapToDouble(one -> one.over() ? 1 : (double) one.orders() / Math.max(1, plan.executions()))
                 .average().orElse(1);
@@ -27,7 +25,7 @@ record SuiteProgress(double done, long tests, long orders, long failing, long na
         return new SuiteProgress(done, outlooks.stream().mapToLong(ClassSearch.Outlook::tests).sum(),
                 outlooks.stream().mapToLong(ClassSearch.Outlook::orders).sum(),
                 outlooks.stream().mapToLong(ClassSearch.Outlook::failingTests).sum(),
-                plan.isTimed() ? nanosLeft : estimateNanos);
+                plan.isTimed() ? plan.nanos() - spentNanos : estimateNanos);
     }
 
     /** Returns a line such as {@code [#####---------------] 214 tests, 1,200 orders, 1 failing, 7:30 left}. */

@@ -1,45 +1,36 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.coverage.Caveats;
+import dev.heddle.harness.fuzz.SearchWorkers;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
+import dev.heddle.runner.UsageException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs test classes on several workers. The orders of a class do not depend on the workers that run them. */
 public final class SuiteRun {
-    private static final long POLL_MILLIS = 100;
-
-    /** The time that the running classes have to report their results, once the run is stopped. */
-    private static final long GRACE_NANOS = 1_500_000_000L;
-
     private final SuiteOptions options;
     private final RunListener listener;
     private final RunControl control;
     /** The idle executors, which later runs may use; null if each run has its own. */
     private final Queue<TestExecutor> spare;
     private final PlainRun plain;
-    private final BlockingQueue<Judged> judged = new LinkedBlockingQueue<>();
-    private volatile long stopNanos;
+    private final Queue<Judged> judged = new ConcurrentLinkedQueue<>();
     private boolean acceptsUnsupported;
 
     /** The receiver of verdicts. It is called on the thread that runs the suite. */
@@ -54,8 +45,8 @@ public final class SuiteRun {
         default void atEnd(Caveats caveats) {}
     }
 
-    /** @param failure an exception that ends the whole run, or null */
-    private record Judged(ClassRun run, List<TestVerdict> verdicts, boolean last, Throwable failure) {}
+    /** @param last false if further executions of the class may follow */
+    private record Judged(ClassRun run, List<TestVerdict> verdicts, boolean last) {}
 
     public SuiteRun(SuiteOptions options, RunListener listener, RunControl control) {
         this(options, listener, control, null);
@@ -83,45 +74,50 @@ public final class SuiteRun {
     public List<TestVerdict> run(List<TestSelection> classes, int jobs, Verdicts receiver) {
         // An invalid limit must end the run here, because it would later count as a failure of each class.
         Watchdog.stepLimitNanos();
-        control.onStop(() -> {
-            stopNanos = WallClock.nanos();
-            plain.kill();
-        });
+        SearchWorkers pool = new SearchWorkers(plain::kill);
+        control.onStop(pool::stop);
+        BooleanSupplier stopped = () -> pool.isStopped() || control.stopRequested();
         FailureFiles files = new FailureFiles(options, listener::note);
-        List<ClassRun> runs = classes.stream()
-                .map(selection -> new ClassRun(selection, files, plain::run, control::stopRequested)).toList();
-        AtomicBoolean returned = new AtomicBoolean();
-        OrderQueue queue = new OrderQueue(
-                runs, options.plan(), () -> returned.get() || control.stopRequested(), WallClock::nanos);
-        ExecutorService workers = Executors.newFixedThreadPool(jobs);
+        List<ClassRun> runs = classes.stream().map(tests -> new ClassRun(tests, files, plain::run, stopped)).toList();
+        ClassScheduler scheduler = new ClassScheduler(runs, options.plan(), stopped, WallClock::nanos);
+        Collector collector = new Collector(runs, receiver);
+        long startNanos = WallClock.nanos();
         try {
-            for (int i = 0; i < jobs; i++) {
-                workers.execute(() -> work(queue));
-            }
-            List<TestVerdict> verdicts = collect(runs, queue, receiver);
-            SuiteReports.neglect(verdicts).ifPresent(listener::note);
-            // The fixed order has no preemptions at all, so it would be misleading to name some libraries.
-            Caveats caveats = new Caveats(Stream
-                    .concat(runs.stream().flatMap(run -> run.remarks().stream()),
-                            Orphans.withoutClass(options).stream())
-                    .filter(remark -> options.plan().executions() > 1 || remark.topic() != Remark.Topic.NOT_PREEMPTED)
-                    .collect(Collectors.toSet()));
-            caveats.lines().forEach(listener::note);
-            receiver.atEnd(caveats);
-            return verdicts;
-        } finally {
-            returned.set(true);
-            workers.shutdown();
+            pool.run(jobs, () -> work(scheduler), () -> {
+                // After a worker's error, the other classes are cut short, and must not be reported as passed.
+                collector.collectUnless(pool::isStopped);
+                List<String> progress = scheduler.slowWork();
+                progress.add(0, SuiteProgress.of(runs, options.plan(), WallClock.nanos() - startNanos).line());
+                listener.progress(String.join("\n", progress));
+            });
+        } catch (IllegalStateException e) {
+            throw e.getCause() instanceof RuntimeException ofWorker ? ofWorker : e;
         }
+        List<TestVerdict> verdicts = collector.finish();
+        SuiteReports.neglect(verdicts).ifPresent(listener::note);
+        // The default schedule has no preemptions at all, so it would be misleading to name some libraries.
+        Caveats caveats = new Caveats(Stream
+                .concat(runs.stream().flatMap(run -> run.remarks().stream()), Orphans.withoutClass(options).stream())
+                .filter(remark -> options.plan().executions() > 1 || remark.topic() != Remark.Topic.NOT_PREEMPTED)
+                .collect(Collectors.toSet()));
+        caveats.lines().forEach(listener::note);
+        receiver.atEnd(caveats);
+        return verdicts;
     }
 
-    private void work(OrderQueue queue) {
+    private void work(ClassScheduler scheduler) {
         TestExecutor executor = Objects.requireNonNullElseGet(
                 spare == null ? null : spare.poll(), () -> new TestExecutor(options.classes(), control::stopRequested));
-        OrderQueue.Work work = null;
+        ClassScheduler.Work work = null;
         try {
-            while ((work = queue.next(work)) != null) {
-                perform(work, executor);
+            while ((work = scheduler.next(work)) != null) {
+                if (work instanceof ClassScheduler.RunOrder order) {
+                    order.run().runOrder(executor, order.number());
+                } else if (work instanceof ClassScheduler.Judge judge) {
+                    List<TestVerdict> verdicts =
+                            judge.run().judge(executor).stream().map(one -> one.accepting(acceptsUnsupported)).toList();
+                    judged.add(new Judged(judge.run(), verdicts, judge.last()));
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -134,62 +130,47 @@ public final class SuiteRun {
         }
     }
 
-    private void perform(OrderQueue.Work work, TestExecutor executor) {
-        try {
-            if (work instanceof OrderQueue.RunOrder order) {
-                order.run().runOrder(executor, order.number());
-            } else if (work instanceof OrderQueue.Judge judge) {
-                List<TestVerdict> verdicts =
-                        judge.run().judge(executor).stream().map(one -> one.accepting(acceptsUnsupported)).toList();
-                judged.add(new Judged(judge.run(), verdicts, judge.last(), null));
-            }
-        } catch (RuntimeException | Error e) {
-            judged.add(new Judged(work.run(), List.of(), true, e));
-        }
-    }
+    /** Passes the workers' verdicts on to the receiver. */
+    private final class Collector {
+        private final Map<ClassRun, Judged> latest = new LinkedHashMap<>();
+        private final List<ClassRun> unreported;
+        private final Set<String> reported = new HashSet<>();
+        private final Verdicts receiver;
 
-    private List<TestVerdict> collect(List<ClassRun> runs, OrderQueue queue, Verdicts receiver) {
-        Map<ClassRun, Judged> latest = new HashMap<>();
-        List<ClassRun> untold = new ArrayList<>(runs);
-        Set<String> told = new HashSet<>();
-        while (!untold.isEmpty()) {
-            boolean givenUp = stopNanos != 0 && WallClock.nanos() - stopNanos > GRACE_NANOS && judged.isEmpty();
-            Judged next = poll();
-            if (next != null) {
+        Collector(List<ClassRun> runs, Verdicts receiver) {
+            runs.forEach(run -> latest.put(run, new Judged(run, List.of(), false)));
+            unreported = new ArrayList<>(runs);
+            this.receiver = receiver;
+        }
+
+        void collectUnless(BooleanSupplier stopped) {
+            while (!judged.isEmpty() && !stopped.getAsBoolean()) {
+                Judged next = judged.remove();
                 latest.put(next.run(), next);
+                report(false);
             }
-            for (Iterator<ClassRun> each = untold.iterator(); each.hasNext();) {
-                ClassRun run = each.next();
-                Judged known = latest.getOrDefault(run, new Judged(run, List.of(), false, null));
-                boolean last = known.last() || givenUp;
+        }
+
+        /** Reports the remaining classes, including those that a stop has cut short. Returns all verdicts. */
+        List<TestVerdict> finish() {
+            collectUnless(() -> false);
+            report(true);
+            return latest.values().stream().flatMap(known -> known.verdicts().stream()).toList();
+        }
+
+        private void report(boolean ended) {
+            for (ClassRun run : List.copyOf(unreported)) {
+                Judged known = latest.get(run);
+                boolean last = known.last() || ended;
                 known.verdicts().stream().filter(verdict -> last || verdict.isFailure())
-                        .filter(verdict -> told.add(verdict.outcome() + verdict.name())).forEach(receiver::known);
+                        .filter(verdict -> reported.add(verdict.outcome() + verdict.name())).forEach(receiver::known);
                 if (last) {
                     receiver.ofClass(run.className(), known.verdicts());
-                    each.remove();
+                    unreported.remove(run);
                 } else if (!options.plan().isTimed()) {
                     break;
                 }
             }
-            List<String> progress = new ArrayList<>(queue.slowWork());
-            progress.add(0, SuiteProgress.of(runs, options.plan(), queue.nanosLeft()).line());
-            listener.progress(String.join("\n", progress));
-        }
-        return runs.stream().filter(latest::containsKey).flatMap(run -> latest.get(run).verdicts().stream()).toList();
-    }
-
-    /** Returns the next result of a worker, or null if none comes soon. */
-    private Judged poll() {
-        try {
-            Judged next = judged.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
-            if (next != null && next.failure() != null) {
-                throw next.failure() instanceof RuntimeException known ? known
-                        : new IllegalStateException(next.failure());
-            }
-            return next;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the tests", e);
         }
     }
 }

@@ -347,9 +347,9 @@ class WholeBuildTest {
         AtomicLong nanos = new AtomicLong();
         ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "Mixed"),
                 new FailureFiles(options(UNTIMED, KnownFlaky.NONE), notes::add), null, () -> false);
-        OrderQueue queue = new OrderQueue(List.of(run), UNTIMED, () -> false, nanos::get);
+        ClassScheduler queue = new ClassScheduler(List.of(run), UNTIMED, () -> false, nanos::get);
 
-        OrderQueue.Work first = queue.next(null);
+        ClassScheduler.Work first = queue.next(null);
         assertEquals(List.of(), queue.slowWork());
         nanos.set(TimeUnit.SECONDS.toNanos(45));
         assertEquals(List.of("45 s in one order of " + PACKAGE + "Mixed"), queue.slowWork());

@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.fuzz.LocalQueue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -10,13 +11,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Hands out the work of a suite to its workers: single orders of classes, and the judging of classes. Thread-safe.
+ * Decides from which class's {@link LocalQueue} a worker takes its next execution, and when a class is judged.
+ * Thread-safe.
  *
  * <p>Without a time limit, classes run in sequence, and idle workers share the orders of the last ones. With a time
  * limit, all fixed orders come first. The next order then goes to the class that has had the least time for each test
  * that may still turn out to be flaky, and a class whose orders repeat each other gets less.
  */
-final class OrderQueue {
+final class ClassScheduler {
     /** The least remaining time for which a class gets another worker, which first has to load the class. */
     private static final long WORTH_SHARING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -28,8 +30,7 @@ final class OrderQueue {
     private final OrderPlan plan;
     private final BooleanSupplier stopped;
     private final LongSupplier clock;
-    private final long startNanos;
-    private final List<Entry> entries;
+    private final List<Entry> entries = new ArrayList<>();
     /** The times at which the unfinished work was handed out, the oldest first. */
     private final Map<Work, Long> handedOutNanos = new LinkedHashMap<>();
 
@@ -37,20 +38,21 @@ final class OrderQueue {
         ClassRun run();
     }
 
-    record RunOrder(ClassRun run, int number, long startNanos) implements Work {}
+    record RunOrder(ClassRun run, int number) implements Work {}
 
     /** @param last false if the class has a new failure, and more orders may follow */
     record Judge(ClassRun run, boolean last) implements Work {}
 
     private static final class Entry {
         final ClassRun run;
-        int nextOrder;
+        final LocalQueue queue;
         int workers;
         long spentNanos;
         boolean judging;
 
-        Entry(ClassRun run) {
+        Entry(ClassRun run, LocalQueue queue) {
             this.run = run;
+            this.queue = queue;
         }
 
         ClassSearch.Outlook outlook() {
@@ -59,16 +61,17 @@ final class OrderQueue {
     }
 
     /** @param clock returns the real time in nanoseconds */
-    OrderQueue(List<ClassRun> runs, OrderPlan plan, BooleanSupplier stopped, LongSupplier clock) {
+    ClassScheduler(List<ClassRun> runs, OrderPlan plan, BooleanSupplier stopped, LongSupplier clock) {
         this.plan = plan;
         this.stopped = stopped;
         this.clock = clock;
-        startNanos = clock.getAsLong();
-        entries = new ArrayList<>(runs.stream().map(Entry::new).toList());
+        // Execution 0 includes the regression schedules, so it also runs if nothing is searched.
+        LocalQueue.Range range = new LocalQueue.Range(0, 1, Math.max(1, plan.executions()));
+        runs.forEach(run -> entries.add(new Entry(run, new LocalQueue(range, plan.nanos(), clock))));
     }
 
     /**
-     * Waits until there is work. Returns null if all classes have been judged.
+     * Waits until there is work. Returns null if there will be none for the caller.
      *
      * @param done the work that the caller has just done, or null
      */
@@ -78,7 +81,7 @@ final class OrderQueue {
             notifyAll();
         }
         Work work = choose();
-        while (work == null && !entries.isEmpty()) {
+        while (work == null && !entries.isEmpty() && !stopped.getAsBoolean()) {
             // Poll, because no worker signals that the time has run out or that the run was stopped.
             wait(POLL_MILLIS);
             work = choose();
@@ -103,12 +106,12 @@ final class OrderQueue {
     }
 
     private void finish(Work done) {
-        handedOutNanos.remove(done);
+        long startNanos = handedOutNanos.remove(done);
         Entry entry = entries.stream().filter(one -> one.run == done.run()).findFirst().orElseThrow();
         if (done instanceof RunOrder order) {
             entry.workers--;
             // The first order has to load the classes, which says nothing about the cost of the others.
-            entry.spentNanos += order.number() == 0 ? 0 : clock.getAsLong() - order.startNanos();
+            entry.spentNanos += order.number() == 0 ? 0 : clock.getAsLong() - startNanos;
         } else if (((Judge) done).last()) {
             entries.remove(entry);
         } else {
@@ -124,19 +127,19 @@ final class OrderQueue {
             }
         }
         Entry best = entries.stream().filter(this::canRun).min(plan.isTimed()
-                ? Comparator.comparing((Entry entry) -> entry.nextOrder > 0)
-                        .thenComparingDouble(OrderQueue::timePerOpenTest)
+                ? Comparator.comparing((Entry entry) -> entry.queue.taken() > 0)
+                        .thenComparingDouble(ClassScheduler::timePerOpenTest)
                 : Comparator.comparingInt(entry -> entry.workers)).orElse(null);
-        if (best == null) {
+        long number = best == null ? -1 : best.queue.next();
+        if (number < 0) {
             return null;
         }
         best.workers++;
-        return new RunOrder(best.run, best.nextOrder++, clock.getAsLong());
+        return new RunOrder(best.run, (int) number);
     }
 
     private boolean hasEnded(Entry entry) {
-        return stopped.getAsBoolean() || entry.nextOrder > 0
-                && (entry.nextOrder >= plan.executions() || entry.outlook().over() || nanosLeft() <= 0);
+        return stopped.getAsBoolean() || !entry.queue.hasNext() || entry.outlook().over();
     }
 
     private boolean canRun(Entry entry) {
@@ -144,9 +147,9 @@ final class OrderQueue {
             return false;
         }
         long nanosOfRest = plan.isTimed()
-                ? nanosLeft()
-                : (long) ((double) entry.spentNanos / Math.max(1, entry.nextOrder)
-                        * (plan.executions() - entry.nextOrder));
+                ? entry.queue.nanosLeft()
+                : (long) ((double) entry.spentNanos / Math.max(1, entry.queue.taken())
+                        * (plan.executions() - entry.queue.taken()));
         return entry.workers == 0 || entry.outlook().orders() > 0 && nanosOfRest > WORTH_SHARING_NANOS;
     }
 
@@ -156,10 +159,5 @@ final class OrderQueue {
         double expectedNanos =
                 entry.spentNanos * (1 + (double) entry.workers / Math.max(1, outlook.orders())) + entry.workers;
         return expectedNanos * repetition * repetition / Math.max(1, outlook.openTests());
-    }
-
-    /** Returns the real time until the limit, which may be negative. */
-    long nanosLeft() {
-        return plan.nanos() - (clock.getAsLong() - startNanos);
     }
 }
