@@ -4,7 +4,6 @@ import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.LocalQueue;
 import dev.heddle.harness.fuzz.Tally;
-import dev.heddle.minimizer.Experiment;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,18 +18,6 @@ public interface Distribution {
     /** Publishes the counts of this process so far. Returns a line about each process, for the terminal. */
     default List<String> processes(Tally own) {
         return List.of();
-    }
-
-    /**
-     * Returns the index of the find to minimize first. The process continues in order and wraps around at the end.
-     */
-    default int firstToMinimize(int finds) {
-        return 0;
-    }
-
-    /** Returns an experiment that may skip replays whose results other processes have published. */
-    default Experiment shared(Experiment experiment) {
-        return experiment;
     }
 
     /** Returns the counts of all processes, given the final local counts. */

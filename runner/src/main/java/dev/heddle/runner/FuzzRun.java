@@ -23,8 +23,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A search for violations that saves, verifies, minimizes and explains its finds.
@@ -119,11 +117,9 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         Minimization minimization = new Minimization(context, target, files, new Minimization.Terms(
                 Faults.moves(options.settings().faults(), options.settings().weights()),
                 FreshExecutions.of(options.strategy(), options.settings(), options.run().limits()),
-                plan.minimizing().lookingAfresh(), plan.distribution()));
+                plan.minimizing().lookingAfresh()));
         List<SavedFind> minimized = new ArrayList<>(finds);
-        int first = plan.distribution().firstToMinimize(finds.size());
-        for (int i = 0; i < finds.size(); i++) {
-            int number = (first + i) % finds.size();
+        for (int number = 0; number < finds.size(); number++) {
             if (finds.get(number).replayable() && !context.control().stopRequested()) {
                 minimized.set(number, minimized(finds.get(number), minimization, number));
             }
@@ -178,7 +174,8 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         private final FindFiles finds = new FindFiles(files);
         private final long startNanos = WallClock.nanos();
         private final Optional<CodeUnderTest> code = target.source().factory().code();
-        private final SortedMap<Long, Integer> growth = new TreeMap<>();
+        private int branches;
+        private long lastGrowth;
         private long nanosToFind;
 
         CampaignObserver(Campaign campaign) {
@@ -186,17 +183,16 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         }
 
         private void sampleBranches() {
-            int branches = code.map(CodeUnderTest::branches).orElse(0);
-            if (growth.isEmpty() || branches > growth.get(growth.lastKey())) {
-                growth.put(Math.max(1, campaign.tally().executions()), branches);
-            }
+            int now = code.map(CodeUnderTest::branches).orElse(0);
+            lastGrowth = now > branches ? campaign.tally().executions() : lastGrowth;
+            branches = now;
         }
 
         /** Returns the code that has run. Must be called before any find is replayed. */
         ReachedCode reached() {
             sampleBranches();
-            growth.put(Math.max(1, campaign.tally().executions()), growth.get(growth.lastKey()));
-            return code.map(own -> new ReachedCode(own.sources(), growth, own.executionData(), own.remarks()))
+            boolean growing = 2 * lastGrowth > campaign.tally().executions();
+            return code.map(own -> new ReachedCode(own.sources(), growing, own.executionData(), own.remarks()))
                     .orElse(ReachedCode.NONE);
         }
 

@@ -40,10 +40,8 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
      *
      * @param faults the kinds of fault that may be inserted if that makes an execution shorter
      * @param fresh the source of new random executions
-     * @param distribution the processes that minimize the same schedule
      */
-    public record Terms(
-            Set<Move> faults, FreshExecutions fresh, MinimizerOptions options, Distribution distribution) {}
+    public record Terms(Set<Move> faults, FreshExecutions fresh, MinimizerOptions options) {}
 
     private static final long SAVE_EVERY_NANOS = 1_000_000_000L;
 
@@ -87,7 +85,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
                 target.ofAnySizeForWorker(), Set.copyOf(target.invariants()), target.runOptions(), terms.fresh())
                 .keepingReceiversOf(schedule, target.target().workload());
         all.add(experiment);
-        return terms.distribution().shared(experiment);
+        return experiment;
     }
 
     private MinimizedFind saved(ProgressListener progress, Minimized minimized) {

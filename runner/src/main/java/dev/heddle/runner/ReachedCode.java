@@ -5,20 +5,16 @@ import dev.heddle.harness.coverage.SourceFile.Role;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The code that the executions of this process have run.
  *
- * @param growth the number of branches that had run, by the number of executions that had begun. It is sampled in real
- *     time, so it differs a little between runs.
+ * @param growing true if the second half of the executions may have reached new branches, which are sampled in real
+ *     time
  * @param executionData the contents of JaCoCo's file
  */
-public record ReachedCode(
-        List<SourceFile> sources, SortedMap<Long, Integer> growth, byte[] executionData, List<Remark> remarks) {
-
-    static final ReachedCode NONE = new ReachedCode(List.of(), new TreeMap<>(), new byte[0], List.of());
+public record ReachedCode(List<SourceFile> sources, boolean growing, byte[] executionData, List<Remark> remarks) {
+    static final ReachedCode NONE = new ReachedCode(List.of(), false, new byte[0], List.of());
 
     /** Returns a line such as {@code 120 of 150 lines ran at least in part; 2 handlers never ran}. */
     public String summary() {

@@ -3,8 +3,7 @@ package dev.heddle.report.page;
 import java.util.List;
 
 /** A part of a campaign's page, below the violations. */
-public sealed interface Section
-        permits Section.Table, Section.Notes, GrowthChart, UnreachedCode, SourceListing {
+public sealed interface Section permits Section.Table, Section.Notes, UnreachedCode, SourceListing {
     String title();
 
     /** Returns the contents below the title as HTML. */
@@ -42,7 +41,6 @@ public sealed interface Section
 
     /** Lines of text that are always shown. */
     record Notes(String title, List<String> lines) implements Section {
-
         @Override
         public String body() {
             StringBuilder html = new StringBuilder("<ul>");

@@ -12,7 +12,6 @@ import dev.heddle.report.page.CampaignPage;
 import dev.heddle.report.page.CampaignPage.Figure;
 import dev.heddle.report.page.CampaignPage.Form;
 import dev.heddle.report.page.CampaignPage.Kind;
-import dev.heddle.report.page.GrowthChart;
 import dev.heddle.report.page.Section;
 import dev.heddle.report.page.SourceListing;
 import dev.heddle.report.page.UnreachedCode;
@@ -28,12 +27,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** The page about a whole search: one find of each kind, and what the search has covered. */
@@ -82,7 +79,9 @@ public record CampaignFile(FuzzResult result) {
                 : new Section.Table("Faults", List.of("fault", "executions in which it acted"),
                         counts(Remark.Topic.FAULT, faults)));
         if (!sources.isEmpty() && tally.executions() > 0) {
-            sections.add(growth());
+            sections.add(new Section.Notes("Search length", List.of(result.code().growing()
+                    ? "Late executions may still have reached new code: search for longer."
+                    : "The second half of the executions reached no new code.")));
         }
         sources.forEach(file -> sections.add(new SourceListing(file)));
         return sections;
@@ -92,16 +91,6 @@ public record CampaignFile(FuzzResult result) {
         Map<Remark, Long> counts = result.campaign().tally().extent().remarks();
         return names.stream().sorted().map(name -> List.of(name,
                 Optional.ofNullable(counts.get(new Remark(topic, name))).map(Quantity::of).orElse(""))).toList();
-    }
-
-    private Section growth() {
-        SortedMap<Long, Integer> growth = result.code().growth();
-        long executions = growth.lastKey();
-        long last = Collections.max(growth.entrySet(), Map.Entry.comparingByValue()).getKey();
-        String title = 2 * last > executions
-                ? "Late executions may still have reached new code: search for longer"
-                : "No new code was reached after execution " + Quantity.of(last) + " of " + Quantity.of(executions);
-        return new GrowthChart(title, "share of all branches that this search reached", growth);
     }
 
     private List<Figure> figures() {

@@ -10,7 +10,6 @@ import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.Distribution;
 import dev.heddle.runner.Minimization;
 import dev.heddle.runner.MinimizedFind;
 import dev.heddle.runner.ReportFile;
@@ -59,7 +58,7 @@ final class MinimizeCommand extends Subcommand {
             Minimization.Terms terms =
                     new Minimization.Terms(
                             Faults.moves(resolved.target().faults(), resolved.target().preferences().weights()),
-                            FreshExecutions.BY_DEFAULT, options, Distribution.NONE);
+                            FreshExecutions.BY_DEFAULT, options);
             Header header = schedule.header().withNodes(resolved.header().nodes());
             MinimizedFind result = new Minimization(context, resolved, files, terms)
                     .run(new Schedule(header, schedule.events()), source.origin(), 0);

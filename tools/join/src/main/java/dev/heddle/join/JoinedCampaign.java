@@ -7,7 +7,6 @@ import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.minimizer.Experiment;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.Joining.SharedCampaign;
 import java.util.ArrayList;
@@ -16,8 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** A campaign that this process shares with others. */
@@ -98,19 +95,6 @@ final class JoinedCampaign implements SharedCampaign {
         String address = Members.address(hazelcast.getCluster().getLocalMember());
         String text = JsonMapper.DEFAULT.write(new Status(address, List.copyOf(queue.kinds()), own, over));
         Members.connected(() -> tallies.put(members.id(), text), null);
-    }
-
-    @Override
-    public int firstToMinimize(int finds) {
-        // Hazelcast may omit this process for a moment while a partition heals.
-        SortedSet<String> running = new TreeSet<>(members.running());
-        running.add(members.id());
-        return running.headSet(members.id()).size() * finds / running.size();
-    }
-
-    @Override
-    public Experiment shared(Experiment experiment) {
-        return new SharedExperiment(experiment, hazelcast.getMap("passed " + id));
     }
 
     /** Waits up to ten seconds for the final counts of the other processes, because one may hang. */

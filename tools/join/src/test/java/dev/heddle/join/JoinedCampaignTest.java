@@ -21,13 +21,8 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.minimizer.Candidate;
-import dev.heddle.minimizer.Execution;
-import dev.heddle.minimizer.Experiment;
-import dev.heddle.minimizer.Matching;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.UsageException;
@@ -189,41 +184,6 @@ class JoinedCampaignTest {
         Future<Tally> total = threads.submit(() -> one.total(tally));
         assertEquals(20, other.total(tally).executions());
         assertEquals(20, total.get().executions());
-    }
-
-    @Test
-    void candidateThatPassedElsewhereIsNotReplayed() {
-        Candidate candidate = new Candidate(
-                new Schedule(Header.of("x", 1, 1).withTiming(Timing.SIMULATED), List.of()), Matching.EQUAL);
-        SlowExperiment first = new SlowExperiment();
-        SlowExperiment second = new SlowExperiment();
-        for (SlowExperiment experiment : List.of(first, second)) {
-            Experiment shared = join().shared(experiment);
-            shared.run(candidate);
-            shared.run(candidate);
-            shared.run(candidate);
-        }
-        assertEquals(2, first.replays, "the first replay shows that it takes long, the second is remembered");
-        assertEquals(1, second.replays);
-    }
-
-    private static final class SlowExperiment implements Experiment {
-        private int replays;
-
-        @Override
-        public Execution run(Candidate candidate) {
-            replays++;
-            long startNanos = System.nanoTime();
-            while (System.nanoTime() - startNanos < 11_000_000L) {
-                Thread.onSpinWait();
-            }
-            return null;
-        }
-
-        @Override
-        public void close() {
-            // There is nothing to release.
-        }
     }
 
     @Test
