@@ -6,6 +6,7 @@ import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
@@ -69,7 +70,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     }
 
     /** Returns a function from node count to target, for the calling worker. */
-    IntFunction<Target> ofAnySizeForWorker() {
+    public IntFunction<Target> ofAnySizeForWorker() {
         TargetFactory own = source.forWorker();
         return nodes -> own.create(header.withNodes(nodes));
     }
@@ -152,6 +153,11 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return RunOptions.of(header);
     }
 
+    /** Replays a schedule strictly. Returns its steps, or null if a handler hangs. */
+    public ExecutionRecord record(Schedule schedule) {
+        return Replay.recording(schedule).run(ofSize(schedule.header().nodes()), invariants()).record();
+    }
+
     /** Explains the violation of a schedule. If that fails, the story says why. */
     public Story story(Schedule schedule, Violation violation) {
         Heartbeat heartbeat = new Heartbeat();
@@ -174,7 +180,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     }
 
     /** Returns the lines of a source file, or none; see {@link CodeUnderTest#source}. */
-    List<String> sourceOf(String file) {
+    public List<String> sourceOf(String file) {
         return source.factory().code().map(code -> code.source(file)).orElse(List.of());
     }
 

@@ -4,9 +4,6 @@ import dev.heddle.minimizer.explanation.Story;
 
 /** Receives the progress of a run. */
 public interface RunListener {
-    /** Called when a find has been saved and verified, before it is minimized. */
-    default void found(SavedFind find) {}
-
     /** Called as soon as the story of a find is known. */
     default void explained(Story story) {}
 
@@ -18,7 +15,4 @@ public interface RunListener {
 
     /** Called with a remark that is not part of the result. */
     default void note(String message) {}
-
-    /** Called with details for developers. */
-    default void debug(String message) {}
 }

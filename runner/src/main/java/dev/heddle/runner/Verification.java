@@ -28,7 +28,7 @@ public record Verification(Status status, String output) {
     }
 
     /** Returns the exit code for a violation with this verification. */
-    int exit() {
+    public int exit() {
         return switch (status) {
             case NONE, CONFIRMED -> ExitCode.VIOLATION;
             case DIVERGED -> ExitCode.DIVERGED;
@@ -45,7 +45,7 @@ public record Verification(Status status, String output) {
         return status == Status.DIVERGED || status == Status.REJECTED;
     }
 
-    Verification renamed(String from, String to) {
+    public Verification renamed(String from, String to) {
         return new Verification(status, output.replace(from, to));
     }
 }

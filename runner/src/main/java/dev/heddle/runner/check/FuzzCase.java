@@ -1,14 +1,14 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.runner.Distribution;
-import dev.heddle.runner.FuzzResult;
-import dev.heddle.runner.FuzzRun;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunControl;
-import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.overview.CampaignFile;
+import dev.heddle.runner.pipeline.FuzzResult;
+import dev.heddle.runner.pipeline.FuzzRun;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -33,7 +33,7 @@ record FuzzCase(SearchSettings settings, ScenarioName scenario, LoadedScenario l
         FuzzRun.Plan plan = settings.plan(target, Distribution.NONE);
         RunContext context = new RunContext(log, RunControl.NONE, new FreshLoaderVerifier(loaded, test));
         RunFiles files = RunFiles.in(folder(), target.header(), log::note);
-        FuzzResult result = new FuzzRun(context, target, files, plan).run();
+        FuzzResult result = new FuzzRun(context, target, files, plan).run(log::found);
         CaseResult judged = new SearchJudge(values.get(Settings.CORPUS), values.get(Settings.KEEP), test::replay)
                 .judge(result, target, new CampaignFile(result).saveIn(files));
         return result.report() == null || result.primary().isEmpty() ? judged : judged.shownIn(result.report());

@@ -6,11 +6,11 @@ import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.minimizer.Minimized;
-import dev.heddle.runner.FuzzResult;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.overview.CampaignFile;
+import dev.heddle.runner.pipeline.FuzzResult;
+import dev.heddle.runner.pipeline.ScenarioFailure;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,14 +50,14 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
 
     private static CaseResult success(FuzzResult result, Path page) {
         List<String> notes = new ArrayList<>(result.reach());
-        notes.add(0, "no violation in " + Quantity.of(result.campaign().tally().executions(), "execution"));
+        notes.add(0, "no violation in " + Quantity.of(result.search().tally().executions(), "execution"));
         if (page != null) {
             notes.add(new CampaignFile(result).pointer(page));
         }
         return CaseResult.passed(notes);
     }
 
-    private CaseResult failure(SavedFind find, ResolvedTarget target) {
+    private CaseResult failure(ScenarioFailure find, ResolvedTarget target) {
         ScenarioName scenario = ScenarioName.parse(target.header().target());
         long seed = target.header().seed();
         String origin = String.format(Locale.ROOT, "found by %s in execution %,d of seed %d", scenario.simpleName(),
@@ -83,7 +83,7 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
         return CaseResult.failed(what, find.story().body(), nextSteps);
     }
 
-    private static String length(SavedFind find) {
+    private static String length(ScenarioFailure find) {
         if (find.shortened()) {
             Minimized minimized = find.minimized().minimized();
             return "minimized to " + minimized.execution().schedule().length() + ": from "
@@ -96,7 +96,7 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
     }
 
     /** Keeps a replayable find in the corpus, or says how to. Returns the lines for the user. */
-    public List<String> keeping(SavedFind find, ResolvedTarget target) {
+    public List<String> keeping(ScenarioFailure find, ResolvedTarget target) {
         String name = CorpusPlace.name(ScenarioName.parse(target.header().target()).type(),
                 find.shortestViolation().invariant(), target.header().seed());
         try {

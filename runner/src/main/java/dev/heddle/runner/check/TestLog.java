@@ -2,9 +2,9 @@ package dev.heddle.runner.check;
 
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.RunListener;
-import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.StatusDisplay;
 import dev.heddle.runner.StatusLog;
+import dev.heddle.runner.pipeline.ScenarioFailure;
 
 /** Prints the notes of a test to standard error and, if the test takes long, what it is doing. */
 public final class TestLog implements RunListener, AutoCloseable {
@@ -35,8 +35,7 @@ public final class TestLog implements RunListener, AutoCloseable {
     }
 
     /** Tells of a violation at once, because minimizing it may take minutes. */
-    @Override
-    public void found(SavedFind find) {
+    void found(ScenarioFailure find) {
         if (find.violation() != null) {
             print(test + ": " + find.violation().headline());
         }

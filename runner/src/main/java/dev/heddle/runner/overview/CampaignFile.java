@@ -15,15 +15,14 @@ import dev.heddle.report.page.CampaignPage.Kind;
 import dev.heddle.report.page.Section;
 import dev.heddle.report.page.SourceListing;
 import dev.heddle.report.page.UnreachedCode;
-import dev.heddle.runner.FuzzResult;
-import dev.heddle.runner.FuzzRun;
-import dev.heddle.runner.MinimizedFind;
-import dev.heddle.runner.MinimizedFind.Other;
-import dev.heddle.runner.RunFiles;
-import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.Verification;
+import dev.heddle.runner.minimize.MinimizedFind;
+import dev.heddle.runner.minimize.MinimizedFind.Other;
+import dev.heddle.runner.pipeline.FuzzResult;
+import dev.heddle.runner.pipeline.FuzzRun;
+import dev.heddle.runner.pipeline.ScenarioFailure;
 import dev.heddle.runner.process.ExitCode;
-import java.nio.file.Files;
+import dev.heddle.runner.save.RunFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,15 +36,15 @@ import java.util.stream.Stream;
 public record CampaignFile(FuzzResult result) {
     /** Saves the page, and the file for JaCoCo's tools. Returns the page, or null if it could not be written. */
     public Path saveIn(RunFiles files) {
-        if (!result.code().sources().isEmpty()) {
-            files.save("jacoco.exec", result.code().executionData());
+        if (!result.search().code().sources().isEmpty()) {
+            files.save("jacoco.exec", result.search().code().executionData());
         }
         return files.save(FuzzRun.CAMPAIGN_PAGE, html());
     }
 
     /** Returns the line that leads from the terminal to the saved page. */
     public String pointer(Path page) {
-        return (result.code().sources().isEmpty() ? "what was covered" : result.code().summary()) + ": see "
+        return (result.search().code().sources().isEmpty() ? "what was covered" : result.search().code().summary()) + ": see "
                 + page.toString().replace('\\', '/');
     }
 
@@ -61,11 +60,11 @@ public record CampaignFile(FuzzResult result) {
     }
 
     private List<Section> sections() {
-        Tally tally = result.campaign().tally();
-        List<SourceFile> sources = result.code().sources();
+        Tally tally = result.search().tally();
+        List<SourceFile> sources = result.search().code().sources();
         List<Section> sections = new ArrayList<>();
         if (!sources.isEmpty()) {
-            sections.add(new UnreachedCode(result.code().summary(), sources));
+            sections.add(new UnreachedCode(result.search().code().summary(), sources));
         }
         Stream.of(new Section.Notes("Not covered", result.notCovered()),
                 new Section.Notes("Possible leaks", tally.extent().leaks().lines()),
@@ -79,7 +78,7 @@ public record CampaignFile(FuzzResult result) {
                 : new Section.Table("Faults", List.of("fault", "executions in which it acted"),
                         counts(Remark.Topic.FAULT, faults)));
         if (!sources.isEmpty() && tally.executions() > 0) {
-            sections.add(new Section.Notes("Search length", List.of(result.code().growing()
+            sections.add(new Section.Notes("Search length", List.of(result.search().code().growing()
                     ? "Late executions may still have reached new code: search for longer."
                     : "The second half of the executions reached no new code.")));
         }
@@ -88,13 +87,13 @@ public record CampaignFile(FuzzResult result) {
     }
 
     private List<List<String>> counts(Remark.Topic topic, Collection<String> names) {
-        Map<Remark, Long> counts = result.campaign().tally().extent().remarks();
+        Map<Remark, Long> counts = result.search().tally().extent().remarks();
         return names.stream().sorted().map(name -> List.of(name,
                 Optional.ofNullable(counts.get(new Remark(topic, name))).map(Quantity::of).orElse(""))).toList();
     }
 
     private List<Figure> figures() {
-        Tally campaign = result.campaign().tally();
+        Tally campaign = result.search().tally();
         double seconds = campaign.nanos() / 1e9;
         return List.of(
                 new Figure(Quantity.of(campaign.executions()), "executions"),
@@ -106,12 +105,12 @@ public record CampaignFile(FuzzResult result) {
         return seconds > 0 ? Quantity.of((long) (count / seconds)) : "0";
     }
 
-    private Kind kind(SavedFind kept) {
+    private Kind kind(ScenarioFailure kept) {
         return new Kind(title(kept), detail(kept), kept.find().execution(),
-                kept.schedule() == null ? null : link(kept), forms(kept));
+                kept.page() == null ? null : kept.page().getFileName().toString(), forms(kept));
     }
 
-    private static String title(SavedFind kept) {
+    private static String title(ScenarioFailure kept) {
         if (kept.error() != null) {
             return "the scenario itself failed";
         }
@@ -119,7 +118,7 @@ public record CampaignFile(FuzzResult result) {
     }
 
     /** Returns the error or violation message, preferably from the minimized execution. */
-    private static String detail(SavedFind kept) {
+    private static String detail(ScenarioFailure kept) {
         if (kept.error() != null) {
             return kept.error().getMessage();
         } else if (kept.violation() == null) {
@@ -129,7 +128,7 @@ public record CampaignFile(FuzzResult result) {
     }
 
     /** Returns the schedules of a find: as found, as minimized, and those of other violations. */
-    private static List<Form> forms(SavedFind kept) {
+    private static List<Form> forms(ScenarioFailure kept) {
         List<Form> forms = new ArrayList<>();
         forms.add(form("found", kept.find().schedule(), kept.schedule(), kept.verification()));
         MinimizedFind small = kept.minimized();
@@ -148,10 +147,5 @@ public record CampaignFile(FuzzResult result) {
     private static Form form(String name, Schedule schedule, Path file, Verification verification) {
         return new Form(name, schedule.length() + (verification.failed() ? ", does not repeat" : ""),
                 file == null ? null : file.getFileName().toString());
-    }
-
-    private String link(SavedFind find) {
-        String page = FuzzRun.page(find, result.primary().orElse(null));
-        return Files.exists(find.schedule().resolveSibling(page)) ? page : null;
     }
 }

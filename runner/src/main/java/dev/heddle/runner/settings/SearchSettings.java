@@ -16,11 +16,12 @@ import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.minimizer.MinimizerOptions;
-import dev.heddle.runner.Choices;
-import dev.heddle.runner.Distribution;
-import dev.heddle.runner.FuzzRun;
+import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.minimize.Minimization;
+import dev.heddle.runner.pipeline.FuzzRun;
+import dev.heddle.runner.search.Distribution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,11 +127,14 @@ public record SearchSettings(SettingValues values) {
 
     /** Returns the plan of a search. A part of a search leaves its finds as they are, for {@code merge} to minimize. */
     public FuzzRun.Plan plan(ResolvedTarget resolved, Distribution distribution) {
-        MinimizerOptions minimizing = values.get(Settings.NO_MINIMIZE) || distribution.isPart()
-                ? null
-                : new MinimizerOptions(
-                        values.jobs(), MinimizerOptions.QUICK_REPLAYS, values.limit(Settings.MINIMIZE_TIME));
-        return new FuzzRun.Plan(campaign(resolved), minimizing, distribution,
+        CampaignOptions search = campaign(resolved);
+        Minimization.Terms minimizing = new Minimization.Terms(
+                Faults.moves(search.settings().faults(), search.settings().weights()),
+                FreshExecutions.of(search.strategy(), search.settings(), search.run().limits()),
+                new MinimizerOptions(values.jobs(), MinimizerOptions.QUICK_REPLAYS,
+                        values.limit(Settings.MINIMIZE_TIME)).lookingAfresh());
+        boolean minimizes = !values.get(Settings.NO_MINIMIZE) && !distribution.isPart();
+        return new FuzzRun.Plan(search, minimizes ? minimizing : null, distribution,
                 values.find(Settings.ACCEPT).map(this::acceptedCauses).orElse(Set.of()));
     }
 

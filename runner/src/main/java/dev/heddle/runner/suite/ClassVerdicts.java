@@ -9,10 +9,9 @@ import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.minimizer.explanation.Sentences;
-import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.runner.pipeline.Pipeline;
 import dev.heddle.runner.suite.TestVerdict.Kind;
 import dev.heddle.runner.suite.TestVerdict.Reason;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -39,7 +38,7 @@ final class ClassVerdicts {
 
     private final Map<String, String> overLimit = new HashMap<>();
     /** The explanations by the name of a test and the signature of its failure. */
-    private final Map<List<String>, Explained> explained = new HashMap<>();
+    private final Map<List<String>, TestCounterexample> explained = new HashMap<>();
     private TestExecutor executor;
     private boolean repeatable = true;
     private double secondsPerTest;
@@ -53,9 +52,6 @@ final class ClassVerdicts {
      */
     record Result(
             List<TestVerdict> verdicts, Set<String> comparable, Map<String, String> overLimit, boolean repeatable) {}
-
-    /** @param diagnosis null if the failure has not occurred again in the same order */
-    private record Explained(Diagnosis diagnosis, Path schedule) {}
 
     /** @param stopped returns true if the run has to end early */
     ClassVerdicts(TestSelection selection, FailureFiles files, BooleanSupplier stopped) {
@@ -73,6 +69,7 @@ final class ClassVerdicts {
         executor = ofWorker;
         comparable.clear();
         Map<String, TestTally> tallies = search.tallies(executor);
+        explainNewFailures(tallies);
         TestTally ofFixture = Objects.requireNonNullElseGet(tallies.remove(TestProgress.FIXTURE), TestTally::new);
         if (stopped.getAsBoolean()) {
             tallies.values().removeIf(TestTally::isEmpty);
@@ -94,6 +91,20 @@ final class ClassVerdicts {
         // Each test runs with the fixture, so comparing any test would run a rejected fixture for real.
         comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
         return new Result(verdicts, comparable, overLimit, repeatable);
+    }
+
+    /** Saves all new failures, and only then runs the pipeline for each, which may take a minute. */
+    private void explainNewFailures(Map<String, TestTally> tallies) {
+        List<TestCounterexample> saved = new ArrayList<>();
+        tallies.forEach((test, tally) -> {
+            if (tally.failing != null && !explained.containsKey(List.of(test, tally.signature))) {
+                TestCounterexample failure = new TestCounterexample(executor, test, tally, files);
+                explained.put(List.of(test, tally.signature), failure);
+                saved.add(failure);
+            }
+        });
+        Pipeline pipeline = new Pipeline(stopped, files.notes());
+        saved.forEach(failure -> pipeline.run(List.of(failure), verified -> executor.setDeadline(explainingNanos)));
     }
 
     private static TestVerdict afterFixture(TestVerdict fixture, TestVerdict own) {
@@ -133,67 +144,31 @@ final class ClassVerdicts {
     }
 
     private TestVerdict failure(String test, TestTally tally) {
-        Explained cause = explained.computeIfAbsent(List.of(test, tally.signature), any -> explain(test, tally));
-        if (cause.diagnosis() != null) {
-            return failure(test, tally, cause.diagnosis(), cause.schedule());
+        TestCounterexample example = explained.get(List.of(test, tally.signature));
+        if (example.repeats()) {
+            return failure(test, tally, example);
         }
         repeatable = false;
         List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
         details.add("fix: look for state that outlives an execution, such as a static field of Akka, Scala or Mockito");
-        return of(test, isKnown(tally) ? Kind.KNOWN : Kind.FLAKY, tally,
+        return of(test, files.options().accepts(tally) ? Kind.KNOWN : Kind.FLAKY, tally,
                 "failed once, but not when the same order was replayed", details);
     }
 
-    private boolean isKnown(TestTally tally) {
-        return files.options().known().growing() || tally.isListed();
-    }
-
-    private Explained explain(String test, TestTally tally) {
-        Explained unexplained = new Explained(
-                new Diagnosis(null, Story.NONE, tally.passing != null, List.of()),
-                files.saveSchedule(test, tally.failing));
-        if (tally.failing.excess(test) != null) {
-            // Each replay would use up the limit again.
-            return unexplained;
-        } else if (tally.kept && tally.passing != null && tally.isListed()) {
-            return unexplained;
-        }
-        boolean repeats = stopped.getAsBoolean() || executor.replay(tally.failing.order(), test).failed(test);
-        if (stopped.getAsBoolean()) {
-            return unexplained;
-        } else if (!repeats) {
-            return new Explained(null, null);
-        }
-        Diagnosis diagnosis = executor
-                .within(explainingNanos, () -> Diagnosis.of(executor, test, tally, files.options()))
-                .orElseGet(() -> new Diagnosis(null, Story.NONE, passesSomehow(test, tally),
-                        List.of("There was no time to minimize and explain this order.")));
-        return new Explained(diagnosis, diagnosis.failing() == null
-                ? unexplained.schedule()
-                : files.saveSchedule(test, diagnosis.failing().trial()));
-    }
-
-    /** Searches without a time limit if the test is known to be flaky, because the result then decides its outcome. */
-    private boolean passesSomehow(String test, TestTally tally) {
-        return tally.passing != null || isKnown(tally) && !stopped.getAsBoolean()
-                && Diagnosis.passesInSomeOrder(executor, test, tally, files.options());
-    }
-
-    /** @param schedule null if it could not be saved */
-    private TestVerdict failure(String test, TestTally tally, Diagnosis diagnosis, Path schedule) {
-        Trial failing = diagnosis.failing() == null ? tally.failing : diagnosis.failing().trial();
+    private TestVerdict failure(String test, TestTally tally, TestCounterexample example) {
+        Trial failing = example.shortest().orElse(tally.failing);
         TestFailure failure = failing.failures().get(test);
         if (tally.failing.excess(test) != null) {
             overLimit.put(test, failure.neutralLine());
         }
-        boolean passes = tally.failures < tally.executions || diagnosis.passesSomehow();
-        boolean told = passes && diagnosis.failing() != null && !diagnosis.lines().isEmpty();
+        boolean passes = tally.failures < tally.executions || example.passesSomehow();
+        boolean told = passes && example.shortest().isPresent() && !example.lines().isEmpty();
         List<String> details = new ArrayList<>(told ? failure.lines() : failure.linesWithStack());
         Optional.ofNullable(failing.progress().deadlock(test))
                 .ifPresent(deadlock -> details.add("deadlock: " + deadlock.words(Sentences::name)));
-        details.addAll(passes ? diagnosis.lines() : List.of());
+        details.addAll(passes ? example.lines() : List.of());
         Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
-        if (!isKnown(tally) && files.options().known().lists(name(test))) {
+        if (!files.options().accepts(tally) && files.options().known().lists(name(test))) {
             details.add(files.options().known().file() + " lists this test, but not its failure with " + tally.signature
                     + "; fix that failure, or write the list again");
         }
@@ -209,14 +184,11 @@ final class ClassVerdicts {
             details.set(0, failure.neutralLine());
             return of(test, Kind.REJECTED, tally, "exceeds a limit of Heddle, and cannot run without Heddle", details);
         }
-        String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);
-        Path page = diagnosis.failing() == null ? null : files.savePage(test, diagnosis, replay, executor::source);
         boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
-        Kind outcome = passes && isKnown(tally) ? Kind.KNOWN : flaky ? Kind.FLAKY : Kind.FAILED;
-        String cause = diagnosis.story().passCondition().filter(condition -> passes).orElse(details.get(0));
+        Kind outcome = passes && files.options().accepts(tally) ? Kind.KNOWN : flaky ? Kind.FLAKY : Kind.FAILED;
+        String cause = example.story().passCondition().filter(condition -> passes).orElse(details.get(0));
         return new TestVerdict(selection.className(), test, outcome, executions(tally),
-                new Reason(frequency(tally, passes), details, cause, false),
-                new TestVerdict.Saved(schedule, page, replay));
+                new Reason(frequency(tally, passes), details, cause, false), example.saved());
     }
 
     private static String frequency(TestTally tally, boolean passes) {

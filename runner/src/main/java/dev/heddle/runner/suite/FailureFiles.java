@@ -4,15 +4,12 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.report.SpaceTime;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
-import dev.heddle.runner.RunFiles;
+import dev.heddle.runner.save.RunFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Saves the schedule and the report page of a test's failure. */
 record FailureFiles(SuiteOptions options, Consumer<String> notes) {
@@ -26,18 +23,13 @@ record FailureFiles(SuiteOptions options, Consumer<String> notes) {
                         List.of(failing.failures().get(test).violation().detail())));
     }
 
-    /** Saves the page of a diagnosis. Returns its file, or null. */
-    Path savePage(String test, Diagnosis diagnosis, String replay, Function<String, List<String>> source) {
-        Trial failing = diagnosis.failing().trial();
-        Schedule schedule = schedule(test, failing);
-        Outcome failed = new Outcome.Violated(failing.failures().get(test).violation());
-        List<RecordedExecution> executions = List.of(RecordedExecution.of(
-                "failing", new SpaceTime(schedule, diagnosis.failing().record(), failed), diagnosis.story(), source));
-        return files(schedule).save(
-                name(test) + ".html", new ReportPage(executions, replay, "../" + SuiteReports.SUMMARY).html());
+    /** Saves the report page of a failure. Returns its file, or null. */
+    Path savePage(String test, Trial failing, RecordedExecution execution, String replay) {
+        ReportPage page = new ReportPage(List.of(execution), replay, "../" + SuiteReports.SUMMARY);
+        return files(schedule(test, failing)).save(name(test) + ".html", page.html());
     }
 
-    private static Schedule schedule(String test, Trial failing) {
+    static Schedule schedule(String test, Trial failing) {
         Schedule schedule = failing.order().schedule(test);
         String shape = failing.failures().get(test).violation().shape();
         List<String> servers = Remark.Topic.SERVER.textsIn(failing.progress().remarks());

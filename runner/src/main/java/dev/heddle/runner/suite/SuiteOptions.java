@@ -65,4 +65,9 @@ public record SuiteOptions(
     public static TestSelection subject(Schedule schedule) {
         return Order.subject(schedule.header());
     }
+
+    /** Returns true if all failures of a test are accepted. */
+    boolean accepts(TestTally tally) {
+        return known.growing() || tally.isListed();
+    }
 }

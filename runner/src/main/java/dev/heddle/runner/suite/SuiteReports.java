@@ -6,7 +6,7 @@ import dev.heddle.report.junit.Markdown;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.report.page.SuitePage;
-import dev.heddle.runner.RunFiles;
+import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.suite.TestVerdict.Kind;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.File;

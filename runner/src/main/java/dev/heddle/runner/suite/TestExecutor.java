@@ -41,7 +41,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Runs executions of tests, one after the other. It aborts an execution that exceeds a limit or is stopped, and then
@@ -61,8 +60,9 @@ final class TestExecutor implements AutoCloseable {
     private TestLoader loader;
     private Opened opened;
     private boolean hurried;
+    private long deadlineNanos;
 
-    /** Returns true if no further execution may begin; see {@link #within}. */
+    /** Returns true if no further execution may begin; see {@link #beforeDeadline}. */
     private BooleanSupplier tooLate = () -> false;
 
     /** The coordinator of the last execution, which the next one reuses if it runs the same tests at the same date. */
@@ -135,22 +135,29 @@ final class TestExecutor implements AutoCloseable {
                 .orElse(List.of());
     }
 
-    /**
-     * Does work that consists of executions, but begins none after a time limit or a stop.
-     *
-     * @param nanos the limit in real time
-     * @return the result, or empty if the work was cut short
-     */
-    <T> Optional<T> within(long nanos, Supplier<T> work) {
-        long startNanos = WallClock.nanos();
-        tooLate = () -> WallClock.nanos() - startNanos > nanos || stopped.getAsBoolean();
+    /** Sets the real time from now that {@link #beforeDeadline} allows. */
+    void setDeadline(long nanos) {
+        deadlineNanos = WallClock.nanos() + nanos;
+    }
+
+    /** Does work that consists of executions. Returns false if the deadline or a stop has cut it short. */
+    boolean beforeDeadline(Runnable work) {
+        tooLate = () -> WallClock.nanos() - deadlineNanos > 0 || isStopped();
         try {
-            return Optional.of(work.get());
+            work.run();
+            return true;
         } catch (CancellationException cutShort) {
-            return Optional.empty();
+            return false;
+        } catch (RuntimeException | HookError e) {
+            reload();
+            throw e;
         } finally {
             tooLate = () -> false;
         }
+    }
+
+    boolean isStopped() {
+        return stopped.getAsBoolean();
     }
 
     /** An execution with its steps. */

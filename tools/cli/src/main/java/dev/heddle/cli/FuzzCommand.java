@@ -6,17 +6,17 @@ import dev.heddle.cli.report.FuzzReport;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.Distribution;
-import dev.heddle.runner.FuzzResult;
-import dev.heddle.runner.FuzzRun;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
-import dev.heddle.runner.RunFiles;
-import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.check.SearchJudge;
 import dev.heddle.runner.overview.CampaignFile;
+import dev.heddle.runner.pipeline.FuzzResult;
+import dev.heddle.runner.pipeline.FuzzRun;
+import dev.heddle.runner.pipeline.ScenarioFailure;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -64,7 +64,7 @@ final class FuzzCommand extends Subcommand {
         SettingValues values = settings().withDefaultLimit(Settings.TIME, "60s");
         Header header = configuration.header(target, values.find(Settings.SEED).orElse(environment().seed()), values);
         output().seed(header.seed(), values.has(Settings.SEED));
-        TerminalListener listener = new TerminalListener(output(), status(), this::tell);
+        TerminalListener listener = new TerminalListener(output(), status());
         RunFiles files = RunFiles.below(out, header, listener::note);
         files.deleteFromEarlierRuns(SUMMARY);
         try (ResolvedTarget resolved = environment().open(header, configuration.classPath(), values)) {
@@ -74,7 +74,7 @@ final class FuzzCommand extends Subcommand {
             configuration.notCovered().forEach(gap -> output().remark("not covered: " + gap));
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = new RunContext(listener, environment().control(), verifier());
-            FuzzResult result = new FuzzRun(context, resolved, files, plan).run();
+            FuzzResult result = new FuzzRun(context, resolved, files, plan).run(this::tell);
             FuzzReport report = new FuzzReport(result, environment().interrupts().requested(), secondsBefore);
             Path campaign = new CampaignFile(result).saveIn(files);
             int exit = report(report, json(report, resolved, campaign), files, campaign);
@@ -107,7 +107,7 @@ final class FuzzCommand extends Subcommand {
     }
 
     /** Prints a find at once, with the command that replays it: minimizing takes a while. */
-    private void tell(SavedFind find) {
+    private void tell(ScenarioFailure find) {
         if (!output().quiet() && find.error() == null) {
             FuzzReport.lines(find).forEach(output()::line);
             if (output().json() && Launch.isInBuild() && find.violation() != null) {

@@ -10,19 +10,20 @@ import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.Minimization;
-import dev.heddle.runner.MinimizedFind;
-import dev.heddle.runner.ReportFile;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
-import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verifier;
+import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.minimize.Minimization;
+import dev.heddle.runner.minimize.MinimizedFind;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,7 +53,7 @@ final class MinimizeCommand extends Subcommand {
         Schedule schedule = source.schedule();
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
-            TerminalListener listener = new TerminalListener(output(), status(), find -> {});
+            TerminalListener listener = new TerminalListener(output(), status());
             RunFiles files = RunFiles.below(out, schedule.header(), listener::note);
             RunContext context = new RunContext(listener, environment().control(), verifier());
             Minimization.Terms terms =
@@ -62,10 +63,9 @@ final class MinimizeCommand extends Subcommand {
             Header header = schedule.header().withNodes(resolved.header().nodes());
             MinimizedFind result = new Minimization(context, resolved, files, terms)
                     .run(new Schedule(header, schedule.events()), source.origin(), 0);
-            Path page = !result.replayable() || environment().interrupts().requested()
-                    ? null
-                    : new ReportFile(context, resolved, files, null)
-                            .write(ReportFile.NAME, schedule, Path.of(file), result, result.story());
+            Explainer.Shown found = new Explainer.Shown("found", schedule, Path.of(file));
+            Path page = !result.replayable() ? null : new Explainer(context, resolved, files)
+                    .savePage(Explainer.PAGE, List.of(result.shown(), found), result.story(), null);
             return report(result, page);
         } catch (UsageException e) {
             throw e.about(file);

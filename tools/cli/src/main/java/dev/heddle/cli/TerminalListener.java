@@ -2,27 +2,12 @@ package dev.heddle.cli;
 
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.runner.RunListener;
-import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.StatusDisplay;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * Shows the progress of a run on the terminal, and each find as soon as it is saved.
- *
- * @param finds prints a find
- */
-record TerminalListener(Output output, StatusDisplay status, Consumer<SavedFind> finds) implements RunListener {
-    private static final Logger LOG = LoggerFactory.getLogger(TerminalListener.class);
-
-    @Override
-    public void found(SavedFind find) {
-        finds.accept(find);
-    }
-
+/** Shows the progress of a run on the terminal, and each explanation as soon as it is known. */
+record TerminalListener(Output output, StatusDisplay status) implements RunListener {
     @Override
     public void progress(String lines) {
         status.progress(lines);
@@ -36,11 +21,6 @@ record TerminalListener(Output output, StatusDisplay status, Consumer<SavedFind>
     @Override
     public void note(String message) {
         output.remark(message);
-    }
-
-    @Override
-    public void debug(String message) {
-        LOG.debug(message);
     }
 
     @Override

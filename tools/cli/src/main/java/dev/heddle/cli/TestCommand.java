@@ -8,10 +8,10 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.report.junit.TestReport;
-import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.suite.SuiteOptions;
@@ -92,7 +92,7 @@ final class TestCommand extends Subcommand {
         List<TestSelection> classes = all.stream().filter(type -> own.contains(type.className())).toList();
         Reporter reporter = new Reporter();
         List<TestVerdict> verdicts = new ArrayList<>(new SuiteRun(
-                options, new TerminalListener(output(), status(), find -> {}), environment().control())
+                options, new TerminalListener(output(), status()), environment().control())
                 .acceptingUnsupported(acceptsUnsupported).run(classes, settings().jobs(), reporter));
         if (withoutClass != null && !replays) {
             TestVerdict rejected = TestVerdict.withoutClass(withoutClass).accepting(acceptsUnsupported);

@@ -8,7 +8,7 @@ import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.json.JsonMapper;
-import dev.heddle.runner.Joining.SharedCampaign;
+import dev.heddle.runner.search.Joining.SharedCampaign;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

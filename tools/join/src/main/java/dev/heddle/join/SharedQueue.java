@@ -7,7 +7,7 @@ import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.join.CampaignState.Block;
 import dev.heddle.join.CampaignState.Request;
-import dev.heddle.runner.RepeatedFinds;
+import dev.heddle.runner.search.RepeatedFinds;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

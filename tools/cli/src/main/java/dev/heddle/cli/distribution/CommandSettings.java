@@ -2,9 +2,9 @@ package dev.heddle.cli.distribution;
 
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.secret.Secrets;
-import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.search.CampaignSettings;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
 import java.io.File;

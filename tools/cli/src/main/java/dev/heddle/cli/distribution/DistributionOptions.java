@@ -3,14 +3,14 @@ package dev.heddle.cli.distribution;
 import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.LocalQueue;
-import dev.heddle.runner.CampaignSettings;
-import dev.heddle.runner.Distribution;
-import dev.heddle.runner.FuzzResult;
-import dev.heddle.runner.Joining;
-import dev.heddle.runner.Joining.SharedCampaign;
-import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.pipeline.FuzzResult;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.search.CampaignSettings;
+import dev.heddle.runner.search.Distribution;
+import dev.heddle.runner.search.Joining;
+import dev.heddle.runner.search.Joining.SharedCampaign;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +106,7 @@ public final class DistributionOptions {
     public String savePart(FuzzResult result, List<Path> classPath, RunFiles files) {
         Share part = Share.parse(share);
         PartFile file = new PartFile(part, CommandSettings.arguments(command), CommandSettings.of(command, classPath),
-                result.finds().stream().map(find -> find.find().execution()).toList(), result.campaign().tally());
+                result.finds().stream().map(find -> find.find().execution()).toList(), result.search().tally());
         return "the result of part " + part.number() + " of " + part.of() + " is in "
                 + file.saveIn(files) + "; when all parts have ended, run 'merge' with their folders";
     }

@@ -1,8 +1,8 @@
 package dev.heddle.cli.distribution;
 
-import dev.heddle.runner.Joining;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.search.Joining;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;

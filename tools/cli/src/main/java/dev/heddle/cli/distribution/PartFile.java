@@ -1,11 +1,11 @@
 package dev.heddle.cli.distribution;
 
 import dev.heddle.harness.fuzz.Tally;
-import dev.heddle.runner.CampaignSettings;
 import dev.heddle.runner.ResultFile;
-import dev.heddle.runner.RunFiles;
 import dev.heddle.runner.Share;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.search.CampaignSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -5,9 +5,9 @@ import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.FuzzResult;
-import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.pipeline.FuzzResult;
+import dev.heddle.runner.pipeline.ScenarioFailure;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     private static final int MAX_CAUSES = 20;
 
     public Json json() {
-        SavedFind primary = result.primary().orElse(null);
+        ScenarioFailure primary = result.primary().orElse(null);
         String outcome = exit() == ExitCode.DIVERGED ? "error" : ExitCode.outcome(exit());
         return JsonParts.result(outcome, exit(), message())
                 .put("target", result.options().header().target())
@@ -69,7 +69,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
 
     /** Returns the counts of all executions. */
     Tally tally() {
-        return result.campaign().tally();
+        return result.search().tally();
     }
 
     public int exit() {
@@ -89,7 +89,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
 
     /** Returns the seconds from the start of the process to the first find, or to the end of the search. */
     private double seconds() {
-        return secondsBefore + result.nanosToFind() / 1e9;
+        return secondsBefore + result.search().nanosToFailure() / 1e9;
     }
 
     /** Returns the seconds of the search, which goes on after the first find with {@code --keep-going}. */
@@ -101,7 +101,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return searchSeconds() > 0 ? (long) (tally().deliveries() / searchSeconds()) : 0;
     }
 
-    private static Json rejected(SavedFind find) {
+    private static Json rejected(ScenarioFailure find) {
         return find.uncontrolled() != null
                 ? JsonParts.rejected(find.uncontrolled())
                 : JsonParts.rejected(find.verification());
@@ -151,7 +151,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         SortedMap<String, Long> counts = tally().extent().causes();
         if (!result.options().keepGoing() && !result.finds().isEmpty()) {
             return result.finds().stream().map(find -> find.find().cause())
-                    .filter(cause -> !cause.isEmpty() && !result.accepted().isEmpty())
+                    .filter(cause -> !cause.isEmpty() && !result.plan().accepted().isEmpty())
                     .map(cause -> "its cause is not among the accepted ones: " + cause).toList();
         }
         List<String> lines = new ArrayList<>(
@@ -170,7 +170,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
 
     /** Returns a note that a cause is accepted, or has a saved find. Otherwise returns an empty text. */
     private String fate(String cause) {
-        return result.accepted().contains(cause) ? "  (accepted)" : result.finds().stream()
+        return result.plan().accepted().contains(cause) ? "  (accepted)" : result.finds().stream()
                 .filter(find -> find.find().cause().equals(cause) && find.shortest() != null)
                 .map(find -> "  (" + find.shortest().getFileName() + ")").findFirst().orElse("");
     }
@@ -183,7 +183,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     /** Describes a find before minimization. */
-    public static List<String> lines(SavedFind find) {
+    public static List<String> lines(ScenarioFailure find) {
         List<String> lines = new ArrayList<>();
         if (find.uncontrolled() != null) {
             lines.add("rejected: " + find.uncontrolled().what());
@@ -206,7 +206,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     /** Describes a minimized find. Names its file unless it is the primary find. */
-    private List<String> minimizedLines(SavedFind find) {
+    private List<String> minimizedLines(ScenarioFailure find) {
         List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines());
         if (find != result.primary().orElse(null)) {
             lines.set(0, find.schedule().getFileName() + " " + lines.get(0));
@@ -214,7 +214,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return lines;
     }
 
-    private static String place(SavedFind find) {
+    private static String place(ScenarioFailure find) {
         boolean confirmed = Boolean.TRUE.equals(find.verification().confirmed());
         return String.format(Locale.ROOT, "  execution %,d, %s%s%s",
                 find.find().execution(), find.find().schedule().length(),
@@ -239,11 +239,11 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .toList();
     }
 
-    private static Json minimized(SavedFind find) {
+    private static Json minimized(ScenarioFailure find) {
         return find.minimized() == null ? null : new MinimizeReport(find.minimized()).json();
     }
 
-    private static Json found(SavedFind find, Json object) {
+    private static Json found(ScenarioFailure find, Json object) {
         return object
                 .put("execution", find.find().execution())
                 .put("deliveries", find.find().schedule().deliveries())

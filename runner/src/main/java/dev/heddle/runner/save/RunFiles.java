@@ -1,10 +1,12 @@
-package dev.heddle.runner;
+package dev.heddle.runner.save;
 
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.fuzz.EarlierResults;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.RunDirectory;
 import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,8 +15,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The files of one run. If its folder cannot be written any more, the system's temporary folder is used; if that fails
@@ -113,18 +117,28 @@ public final class RunFiles {
     }
 
     /** Saves a schedule under the next unused name that begins with this word. */
-    Path saveNext(String word, String content) {
+    public Path saveNext(String word, String content) {
         return saveSchedule(name(word, used.merge(word, 1, Integer::sum) - 1, ".schedule"), content);
     }
 
     /** Returns the file name for a 0-based index: found, found-2, … */
-    static String name(String word, int index, String suffix) {
+    public static String name(String word, int index, String suffix) {
         return word + (index == 0 ? "" : "-" + (index + 1)) + suffix;
     }
 
     /** Saves a file. Returns it, or null if that failed. */
     public Path save(String name, String content) {
         return save(name, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Saves a file that a failure can do without, so an error is only noted. Returns the file, or null. */
+    public Path saveOptional(String name, Supplier<Optional<String>> content) {
+        try {
+            return content.get().map(text -> save(name, text)).orElse(null);
+        } catch (HookError | RuntimeException e) {
+            notes.accept(name + " could not be generated: " + e);
+            return null;
+        }
     }
 
     /** Saves a binary file. Returns it, or null if that failed. */
@@ -166,7 +180,7 @@ public final class RunFiles {
     }
 
     /** Renames a saved file within its folder. Returns its new path. */
-    Path rename(Path file, String name) {
+    public Path rename(Path file, String name) {
         try {
             return Files.move(file, file.resolveSibling(name), StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {

@@ -1,4 +1,4 @@
-package dev.heddle.runner;
+package dev.heddle.runner.explain;
 
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.run.Target;
@@ -7,6 +7,8 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.page.RecordedExecution;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.ResolvedTarget;
 
 /** A strict replay, recorded and explained for the report page. */
 public record RecordedReplay(RecordedExecution execution, Replay.Result result) {

@@ -1,4 +1,4 @@
-package dev.heddle.runner;
+package dev.heddle.runner.save;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package dev.heddle.runner;
+package dev.heddle.runner.verify;
 
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.StepRecord;

@@ -1,4 +1,4 @@
-package dev.heddle.runner;
+package dev.heddle.runner.search;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;

@@ -1,11 +1,17 @@
-package dev.heddle.runner;
+package dev.heddle.runner.verify;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.RunControl;
+import dev.heddle.runner.RunListener;
+import dev.heddle.runner.Verification;
 import dev.heddle.runner.Verification.Status;
+import dev.heddle.runner.Verifier;
+import dev.heddle.runner.save.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-class RunContextTest {
+class ReplayCheckTest {
     private static final Schedule SCHEDULE = new Schedule(Header.of("toy", 4, 7), List.of());
 
     @TempDir
@@ -39,7 +45,7 @@ class RunContextTest {
     }
 
     /** Verifies a schedule by a replay that diverges. */
-    private RunContext.Verified verified(BooleanSupplier stopped) {
+    private ReplayCheck.Verified verified(BooleanSupplier stopped) {
         Verifier diverging = new Verifier() {
             @Override
             public Verification verify(Path file, Schedule schedule) {
@@ -54,27 +60,27 @@ class RunContextTest {
         };
         RunFiles files = RunFiles.in(folder, SCHEDULE.header(), note -> {});
         Path found = files.saveSchedule("found.schedule", "");
-        return new RunContext(new RunListener() {}, control(stopped), diverging)
-                .verify(found, SCHEDULE, "unrepeatable.schedule", files, null);
+        return new ReplayCheck(new RunContext(new RunListener() {}, control(stopped), diverging), null, files)
+                .verify(found, SCHEDULE, "unrepeatable.schedule");
     }
 
     @Test
     void aScheduleThatCannotBeReplayedIsRenamed() {
-        RunContext.Verified verified = verified(() -> false);
+        ReplayCheck.Verified verified = verified(() -> false);
         assertEquals(folder.resolve("unrepeatable.schedule"), verified.file());
         assertEquals(Status.DIVERGED, verified.result().status());
     }
 
     @Test
     void aReplayThatWasInterruptedProvesNothing() {
-        RunContext.Verified verified = verified(() -> replays > 0);
+        ReplayCheck.Verified verified = verified(() -> replays > 0);
         assertEquals(folder.resolve("found.schedule"), verified.file());
         assertEquals(Status.NONE, verified.result().status());
     }
 
     @Test
     void noReplayBeginsAfterAnInterruption() {
-        RunContext.Verified verified = verified(() -> true);
+        ReplayCheck.Verified verified = verified(() -> true);
         assertEquals(0, replays);
         assertEquals(folder.resolve("found.schedule"), verified.file());
         assertEquals(Status.NONE, verified.result().status());

@@ -1,5 +1,6 @@
-package dev.heddle.runner;
+package dev.heddle.runner.search;
 
+import dev.heddle.runner.UsageException;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;

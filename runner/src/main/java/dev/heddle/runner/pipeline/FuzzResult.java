@@ -1,13 +1,14 @@
-package dev.heddle.runner;
+package dev.heddle.runner.pipeline;
 
 import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.CampaignOptions;
-import dev.heddle.harness.fuzz.CampaignResult;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.search.ScenarioSearch;
 import dev.heddle.runner.verdict.SearchEvidence;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
@@ -21,30 +22,34 @@ import java.util.stream.Stream;
 
 /**
  * The result of a search.
- *
- * @param nanosToFind the time from the start of the search to its first find, or to its end if there is none
  * @param evidence the facts that decide the verdict if there is no find
  * @param finds the finds in the order of their executions
- * @param report the page about the primary find, or null
- * @param accepted the causes of the finds that were only counted
  */
 public record FuzzResult(
-        CampaignOptions options, CampaignResult campaign, long nanosToFind, SearchEvidence evidence,
-        List<SavedFind> finds, Path report, Set<String> accepted, ReachedCode code) {
+        FuzzRun.Plan plan, ScenarioSearch.Result search, List<ScenarioFailure> finds, SearchEvidence evidence) {
+    public CampaignOptions options() {
+        return plan.campaign();
+    }
+
+    /** Returns the page about the primary failure, or null. */
+    public Path report() {
+        return primary().map(ScenarioFailure::page).orElse(null);
+    }
+
     /** Returns the find that decides the result of the run, if there is one. */
-    public Optional<SavedFind> primary() {
+    public Optional<ScenarioFailure> primary() {
         return primary(finds);
     }
 
-    static Optional<SavedFind> primary(List<SavedFind> finds) {
+    static Optional<ScenarioFailure> primary(List<ScenarioFailure> finds) {
         // A slower machine reaches a limit sooner, which must not hide a violation.
-        return finds.stream().min(Comparator.comparing(SavedFind::exceedsLimit)
+        return finds.stream().min(Comparator.comparing(ScenarioFailure::exceedsLimit)
                 .thenComparingInt(find -> ExitCode.rank(find.exit())));
     }
 
     /** Returns the exit code of the run. */
     public int exit() {
-        return primary().map(SavedFind::exit).orElseGet(() -> Verdict.ofSearch(evidence).exit());
+        return primary().map(ScenarioFailure::exit).orElseGet(() -> Verdict.ofSearch(evidence).exit());
     }
 
     /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */
@@ -56,7 +61,7 @@ public record FuzzResult(
         return finds.stream().filter(find -> find.error() != null).map(FuzzResult::mistake).toList();
     }
 
-    private static UsageException mistake(SavedFind find) {
+    private static UsageException mistake(ScenarioFailure find) {
         String schedule = find.schedule() == null
                 ? ""
                 : "; the schedule so far is " + find.schedule().toString().replace('\\', '/');
@@ -65,29 +70,29 @@ public record FuzzResult(
 
     /** Returns lines about the extent of the search: its virtual time, and what it left unchecked or undecided. */
     public List<String> reach() {
-        List<String> lines = new ArrayList<>(List.of(campaign.tally().extent().line()));
-        if (exit() == ExitCode.OK && (options.run().limits().timed() || !idleFaults().isEmpty())) {
+        List<String> lines = new ArrayList<>(List.of(search.tally().extent().line()));
+        if (exit() == ExitCode.OK && (options().run().limits().timed() || !idleFaults().isEmpty())) {
             lines.add(exercised());
         }
         if (exit() == ExitCode.OK && !evidence.gaps().isEmpty()) {
             lines.add("not checked: " + String.join("; ", evidence.gaps()));
         }
         if (finds.isEmpty()) {
-            campaign.tally().extent().leaks().lines().forEach(leak -> lines.add("possible leak: " + leak));
+            search.tally().extent().leaks().lines().forEach(leak -> lines.add("possible leak: " + leak));
             lines.addAll(caveats().lines());
         } else {
-            campaign.tally().extent().texts(Remark.Topic.REFUSED)
+            search.tally().extent().texts(Remark.Topic.REFUSED)
                     .forEach(refusal -> lines.add("refused: the application " + refusal));
             lines.addAll(caveats().ofFind());
         }
-        campaign.tally().extent().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
+        search.tally().extent().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));
         return lines;
     }
 
     public Caveats caveats() {
-        Set<Remark> remarks = new HashSet<>(campaign.tally().extent().remarks().keySet());
-        remarks.addAll(code.remarks());
+        Set<Remark> remarks = new HashSet<>(search.tally().extent().remarks().keySet());
+        remarks.addAll(search.code().remarks());
         return new Caveats(remarks);
     }
 
@@ -98,15 +103,15 @@ public record FuzzResult(
 
     /** Returns the names of the faults that were switched on, but never acted on the target. */
     public List<String> idleFaults() {
-        return Faults.ids(options.settings().faults()).stream()
-                .filter(fault -> !campaign.tally().extent().texts(Remark.Topic.FAULT).contains(fault)).toList();
+        return Faults.ids(options().settings().faults()).stream()
+                .filter(fault -> !search.tally().extent().texts(Remark.Topic.FAULT).contains(fault)).toList();
     }
 
     private String exercised() {
-        Tally tally = campaign.tally();
-        List<String> on = Faults.ids(options.settings().faults());
+        Tally tally = search.tally();
+        List<String> on = Faults.ids(options().settings().faults());
         List<String> acted = on.stream().filter(tally.extent().texts(Remark.Topic.FAULT)::contains).toList();
-        List<String> off = new ArrayList<>(Faults.ids(Faults.all(options.header().network())));
+        List<String> off = new ArrayList<>(Faults.ids(Faults.all(options().header().network())));
         off.removeAll(on);
         return "exercised: " + Quantity.of(tally.commands(), "command") + " with "
                 + Quantity.of(tally.answers(), "answer") + "; " + (acted.isEmpty() ? "no faults"

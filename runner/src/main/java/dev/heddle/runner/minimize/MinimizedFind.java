@@ -1,9 +1,11 @@
-package dev.heddle.runner;
+package dev.heddle.runner.minimize;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.explain.Explainer;
 import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +21,6 @@ import java.util.List;
 public record MinimizedFind(
         Minimized minimized, Path schedule, Story story, List<Other> others, Verification verification,
         Refusal refusal) {
-
     /** An execution with another violation. Its file is null if it could not be saved. */
     public record Other(Execution execution, Path file) {}
 
@@ -47,5 +48,10 @@ public record MinimizedFind(
 
     public int exit() {
         return refusal != null ? refusal.exit() : verification.exit();
+    }
+
+    /** Returns a {@linkplain #replayable replayable} schedule as a part of a report page. */
+    public Explainer.Shown shown() {
+        return new Explainer.Shown("minimized", minimized.execution().schedule(), schedule);
     }
 }

@@ -1,5 +1,6 @@
-package dev.heddle.runner;
+package dev.heddle.runner.search;
 
+import dev.heddle.runner.UsageException;
 import java.util.List;
 import java.util.function.Consumer;
 

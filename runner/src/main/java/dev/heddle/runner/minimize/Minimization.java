@@ -1,11 +1,9 @@
-package dev.heddle.runner;
+package dev.heddle.runner.minimize;
 
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
@@ -21,11 +19,16 @@ import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.UnreliableException;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.engine.FreshExecutions;
-import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.minimizer.pass.Passes;
-import dev.heddle.runner.MinimizedFind.Refusal;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.minimize.MinimizedFind.Refusal;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.verify.ReplayCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,8 +95,10 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         Execution smallest = minimized.execution();
         Path file = files.saveSchedule(progress.name + ".schedule", progress.text(smallest));
         context.listener().begins("explaining " + progress.name + ".schedule");
-        Story story = context.explain(smallest.schedule(), smallest.violation(), target);
-        saveTrace(smallest.schedule(), story, progress.name + ".trace");
+        // The result is explained before it is verified, because the user is waiting, and a fresh JVM takes seconds.
+        Explainer explainer = new Explainer(context, target, files);
+        Story story = explainer.explain(smallest.schedule(), smallest.violation());
+        explainer.saveTrace(progress.name + ".trace", smallest.schedule(), story);
         List<MinimizedFind.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {
             others.add(new MinimizedFind.Other(other, files.saveNext("other", progress.text(other))));
@@ -101,27 +106,14 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         if (file == null || context.control().stopRequested()) {
             return new MinimizedFind(minimized, file, story, others, Verification.NONE, null);
         }
-        RunContext.Verified verified =
-                context.verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule", files,
-                        target);
+        ReplayCheck.Verified verified = new ReplayCheck(context, target, files)
+                .verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule");
         return new MinimizedFind(minimized, verified.file(), story, others, verified.result(), null);
     }
 
     private static Schedule recorded(Execution execution) {
         Header header = execution.schedule().header().withViolation(execution.violation().shape());
         return new Schedule(header, execution.schedule().events());
-    }
-
-    private void saveTrace(Schedule schedule, Story story, String name) {
-        try {
-            context.unlessStopped(() -> {
-                ExecutionRecord steps = Replay.recording(schedule)
-                        .run(target.ofSize(schedule.header().nodes()), target.invariants()).record();
-                return TraceFormatter.text(schedule.header(), story.lines(), steps);
-            }).ifPresent(trace -> files.save(name, trace));
-        } catch (HookError | RuntimeException e) {
-            context.listener().note(name + " could not be generated: " + e);
-        }
     }
 
     /** Reports progress, saves the best schedule so far, and notices candidates that hang. */

@@ -1,4 +1,4 @@
-package dev.heddle.runner;
+package dev.heddle.runner.settings;
 
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
@@ -8,6 +8,8 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.StrategyFactory;
+import dev.heddle.runner.Nearest;
+import dev.heddle.runner.UsageException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashSet;

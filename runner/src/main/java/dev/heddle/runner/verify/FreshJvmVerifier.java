@@ -1,7 +1,10 @@
-package dev.heddle.runner;
+package dev.heddle.runner.verify;
 
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.runner.RunControl;
+import dev.heddle.runner.Verification;
 import dev.heddle.runner.Verification.Status;
+import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Launch;

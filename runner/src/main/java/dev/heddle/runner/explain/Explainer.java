@@ -1,0 +1,68 @@
+package dev.heddle.runner.explain;
+
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.minimizer.engine.TraceFormatter;
+import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.page.RecordedExecution;
+import dev.heddle.report.page.ReportPage;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.save.RunFiles;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** The explanations, traces and report pages of a scenario's schedules. A stop abandons the work on them. */
+public record Explainer(RunContext context, ResolvedTarget target, RunFiles files) {
+    /** The file name of the primary failure's page. */
+    public static final String PAGE = "report.html";
+
+    /**
+     * A schedule on a report page.
+     *
+     * @param name the label of its tab
+     */
+    public record Shown(String name, Schedule schedule, Path file) {}
+
+    /** Returns the explanation that a violation has if the run is stopped first. */
+    public static Story interrupted(Violation violation) {
+        return Story.untold(violation, "the run was interrupted");
+    }
+
+    /** Explains a violation, and tells the listener at once. */
+    public Story explain(Schedule schedule, Violation violation) {
+        Story story = context.unlessStopped(() -> target.story(schedule, violation)).orElse(interrupted(violation));
+        context.listener().explained(story);
+        return story;
+    }
+
+    /** Saves all steps of a schedule as text, below its explanation. */
+    public void saveTrace(String name, Schedule schedule, Story story) {
+        save(name, () -> TraceFormatter.text(schedule.header(), story.lines(), target.record(schedule)));
+    }
+
+    /**
+     * Saves a report page. Returns its file, or null.
+     *
+     * @param schedules the schedules to show, beginning with the one that is explained
+     * @param summary the name of the summary page to link to, or null
+     */
+    public Path savePage(String name, List<Shown> schedules, Story story, String summary) {
+        context.listener().begins("writing " + name);
+        Shown first = schedules.get(0);
+        return save(name, () -> {
+            List<RecordedExecution> executions = schedules.stream()
+                    .map(one -> RecordedReplay.of(one.name, one.schedule, target, one == first ? story : Story.NONE))
+                    .filter(replay -> replay.result().outcome() instanceof Outcome.Violated)
+                    .map(RecordedReplay::execution).toList();
+            String command = context.verifier().command(first.file);
+            return executions.isEmpty() ? null : new ReportPage(executions, command, summary).html();
+        });
+    }
+
+    private Path save(String name, Callable<String> content) {
+        return files.saveOptional(name, () -> context.unlessStopped(content));
+    }
+}

@@ -1,0 +1,2 @@
+/** Stage 3, minimize: shortens the schedule of a failure. */
+package dev.heddle.runner.minimize;

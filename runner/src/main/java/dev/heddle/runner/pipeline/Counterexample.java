@@ -1,0 +1,24 @@
+package dev.heddle.runner.pipeline;
+
+import java.nio.file.Path;
+
+/**
+ * A failing execution of a scenario or a test, on its way through the {@link Pipeline}. Its schedule is on disk before
+ * any stage is called, and it has a usable result after each stage.
+ */
+public interface Counterexample {
+    /** Returns the file of the schedule, or null if the schedule could only be printed. */
+    Path schedule();
+
+    /** Replays the schedule, unless the run was stopped. Returns false if the later stages do not apply. */
+    boolean verify();
+
+    /** Looks for a shorter schedule with the same failure, and saves it. */
+    void minimize();
+
+    /** Works out the explanation of the shortest schedule. */
+    void explain();
+
+    /** Saves the report page. */
+    void save();
+}

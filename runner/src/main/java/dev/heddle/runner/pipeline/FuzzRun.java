@@ -1,0 +1,50 @@
+package dev.heddle.runner.pipeline;
+
+import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.minimize.Minimization;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.search.Distribution;
+import dev.heddle.runner.search.ScenarioSearch;
+import dev.heddle.runner.verdict.SearchEvidence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The run of a scenario: its search, and then the {@link Pipeline} for its failures.
+ *
+ * @param plan the options of the search and of minimizing
+ */
+public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files, Plan plan) {
+    /** The file name of the page about the whole search. */
+    public static final String CAMPAIGN_PAGE = "campaign.html";
+
+    /**
+     * The options of a run.
+     *
+     * @param minimizing the limits of minimizing each find, or null to keep finds as they are
+     * @param distribution divides the campaign among processes
+     * @param accepted the causes of the finds that are only counted
+     */
+    public record Plan(
+            CampaignOptions campaign, Minimization.Terms minimizing, Distribution distribution, Set<String> accepted) {}
+
+    /** @param verified receives each failure once it has been saved and verified, before it is minimized */
+    public FuzzResult run(Consumer<ScenarioFailure> verified) {
+        target.source().remark().ifPresent(context.listener()::note);
+        ScenarioSearch.Result search = new ScenarioSearch(context, target, files, plan.distribution)
+                .run(plan.campaign, plan.accepted::contains);
+        List<ScenarioFailure> failures = new ArrayList<>();
+        search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
+        new Pipeline(context.control()::stopRequested, context.listener()::note).run(failures, verified);
+        boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
+        SearchEvidence.Completeness completeness = new SearchEvidence.Completeness(
+                plan.distribution.isPart(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
+        return new FuzzResult(plan, search, failures, new SearchEvidence(
+                target.target(), target.target().invariants(target.invariants()), search.tally(), completeness));
+    }
+}

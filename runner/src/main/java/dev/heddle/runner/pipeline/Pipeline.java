@@ -1,0 +1,41 @@
+package dev.heddle.runner.pipeline;
+
+import dev.heddle.harness.failure.HookError;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * The stages after a search, for scenarios and for existing tests: verify, minimize, explain and save. Neither a stop
+ * nor an error in the last three stages loses a failure.
+ *
+ * @param stopped returns true if the run has to end early
+ * @param notes receives a line about each stage that has failed
+ */
+public record Pipeline(BooleanSupplier stopped, Consumer<String> notes) {
+    /**
+     * Runs the stages. All failures are verified first, because minimizing one may take minutes.
+     *
+     * @param verified receives each failure after its verification, whatever the result
+     */
+    public <C extends Counterexample> void run(List<C> failures, Consumer<C> verified) {
+        List<C> repeatable = failures.stream().filter(Counterexample::verify).toList();
+        failures.forEach(verified);
+        for (C failure : repeatable) {
+            attempt(failure, Counterexample::minimize, "minimized");
+            attempt(failure, Counterexample::explain, "explained");
+            attempt(failure, Counterexample::save, "shown on a report page");
+        }
+    }
+
+    private void attempt(Counterexample failure, Consumer<Counterexample> stage, String participle) {
+        try {
+            if (!stopped.getAsBoolean()) {
+                stage.accept(failure);
+            }
+        } catch (HookError | RuntimeException e) {
+            notes.accept(Objects.toString(failure.schedule(), "a failure") + " could not be " + participle + ": " + e);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package dev.heddle.runner.pipeline;
+
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.ScheduleOrigin;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.minimize.Minimization;
+import dev.heddle.runner.minimize.MinimizedFind;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.save.FindFiles;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.verify.ReplayCheck;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A failing execution of a scenario, with the results of the stages that it has passed. */
+public final class ScenarioFailure implements Counterexample {
+    private final FuzzRun run;
+    private final Find find;
+    /** All failures of the run, among which this one is numbered. */
+    private final List<ScenarioFailure> all;
+    private final Explainer explainer;
+    private Path schedule;
+    private Verification verification = Verification.NONE;
+    private MinimizedFind minimized;
+    private Story story;
+    private Path page;
+
+    ScenarioFailure(FuzzRun run, FindFiles.Saved saved, List<ScenarioFailure> all) {
+        this.run = run;
+        this.all = all;
+        find = saved.find();
+        schedule = saved.schedule();
+        explainer = new Explainer(run.context(), run.target(), run.files());
+    }
+
+    @Override
+    public boolean verify() {
+        if (replayable()) {
+            ReplayCheck.Verified verified = new ReplayCheck(run.context(), run.target(), run.files())
+                    .verify(schedule, find.schedule(), RunFiles.name("unrepeatable", all.indexOf(this), ".schedule"));
+            schedule = verified.file();
+            verification = verified.result();
+        }
+        story = exit() == ExitCode.VIOLATION ? Explainer.interrupted(violation()) : Story.NONE;
+        return exit() == ExitCode.VIOLATION;
+    }
+
+    @Override
+    public void minimize() {
+        if (replayable() && run.plan().minimizing() != null) {
+            minimized = new Minimization(run.context(), run.target(), run.files(), run.plan().minimizing())
+                    .run(find.schedule(), ScheduleOrigin.FOUND, all.indexOf(this));
+        }
+    }
+
+    @Override
+    public void explain() {
+        if (!shortened()) {
+            story = explainer.explain(find.schedule(), violation());
+        }
+    }
+
+    @Override
+    public void save() {
+        if (replayable()) {
+            boolean primary = FuzzResult.primary(all).orElseThrow() == this;
+            Explainer.Shown found = new Explainer.Shown("found", find.schedule(), schedule);
+            page = explainer.savePage(primary ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
+                    shortened() ? List.of(minimized.shown(), found) : List.of(found), story(),
+                    run.plan().campaign().keepGoing() ? FuzzRun.CAMPAIGN_PAGE : null);
+        }
+    }
+
+    public Find find() {
+        return find;
+    }
+
+    @Override
+    public Path schedule() {
+        return schedule;
+    }
+
+    public Verification verification() {
+        return verification;
+    }
+
+    /** Returns the result of minimizing, or null if that was not tried. */
+    public MinimizedFind minimized() {
+        return minimized;
+    }
+
+    /** Returns the explanation of the {@link #shortest} schedule. */
+    public Story story() {
+        return shortened() ? minimized.story() : story;
+    }
+
+    /** Returns the report page, or null. */
+    public Path page() {
+        return page;
+    }
+
+    /** Returns the violation, or null. */
+    public Violation violation() {
+        return find.outcome() instanceof Outcome.Violated violated ? violated.violation() : null;
+    }
+
+    /** Returns the target's uncontrolled behavior that ended the execution, or null. */
+    public UncontrolledBehavior uncontrolled() {
+        return find.outcome() instanceof Outcome.Rejected rejected ? rejected.uncontrolled() : null;
+    }
+
+    boolean exceedsLimit() {
+        return uncontrolled() != null && uncontrolled().exceedsLimit();
+    }
+
+    /** Returns the error of the scenario's own code, or null. */
+    public HookError error() {
+        return find.outcome() instanceof Outcome.Faulty faulty ? faulty.error() : null;
+    }
+
+    /** Returns one line about uncontrolled behavior, in the search or in the verifying replay, or null. */
+    public String rejection() {
+        return uncontrolled() != null ? uncontrolled().what() : verification.rejection();
+    }
+
+    /** Returns the run's exit code if this is the primary find. */
+    public int exit() {
+        if (error() != null) {
+            return ExitCode.USAGE;
+        }
+        return uncontrolled() != null ? ExitCode.REJECTED : verification.exit();
+    }
+
+    /** Returns true if a violation's schedule was saved and did not fail verification. */
+    public boolean replayable() {
+        return exit() == ExitCode.VIOLATION && schedule != null;
+    }
+
+    /** Returns true if a minimized schedule was saved and did not fail verification. */
+    public boolean shortened() {
+        return minimized != null && minimized.replayable();
+    }
+
+    /** Returns the minimized schedule if usable, otherwise the original. */
+    public Path shortest() {
+        return shortened() ? minimized.schedule() : schedule;
+    }
+
+    /** Returns the violation of the {@link #shortest} schedule. */
+    public Violation shortestViolation() {
+        return shortened() ? minimized.minimized().execution().violation() : violation();
+    }
+}

@@ -1,0 +1,104 @@
+package dev.heddle.runner.search;
+
+import dev.heddle.harness.coverage.CodeUnderTest;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fuzz.Campaign;
+import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.CampaignResult;
+import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.save.FindFiles;
+import dev.heddle.runner.save.RunFiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The search of a scenario. It keeps its failures on disk and reports its progress while it runs. */
+public final class ScenarioSearch {
+    private final RunContext context;
+    private final ResolvedTarget target;
+    private final FindFiles files;
+    private final Distribution distribution;
+    private final Optional<CodeUnderTest> code;
+    private long nanosToFailure;
+    private int branches;
+    /** The number of executions that had begun when the last new branch was reached. */
+    private long lastGrowth;
+
+    /**
+     * The result of a search.
+     *
+     * @param tally the counts of all processes
+     * @param nanosToFailure the time until the first failure, or until the end if there is none
+     */
+    public record Result(List<FindFiles.Saved> failures, Tally tally, long nanosToFailure, ReachedCode code) {}
+
+    public ScenarioSearch(RunContext context, ResolvedTarget target, RunFiles files, Distribution distribution) {
+        this.context = context;
+        this.target = target;
+        this.files = new FindFiles(files);
+        this.distribution = distribution;
+        code = target.source().factory().code();
+    }
+
+    /** @param accepted returns true for the signature of a failure that is only counted */
+    public Result run(CampaignOptions options, Predicate<String> accepted) {
+        Campaign campaign = new Campaign(target::forWorker, options, distribution.queue(options)).accepting(accepted);
+        context.control().onStop(campaign::stop);
+        CampaignResult own = runOrSaveAndThrow(campaign);
+        List<FindFiles.Saved> failures = files.save(own.finds());
+        // Analyzing the lines takes a second, and says little about a search that its first failure has cut short.
+        ReachedCode reached = failures.isEmpty() || options.keepGoing() ? reached(own.tally()) : ReachedCode.NONE;
+        Tally total = context.control().stopRequested() ? own.tally() : distribution.total(own.tally());
+        // Another process may have begun this search earlier.
+        long headStartNanos = Math.max(0, total.nanos() - own.tally().nanos());
+        long ownNanos = nanosToFailure > 0 ? nanosToFailure : own.tally().nanos();
+        return new Result(failures, total, headStartNanos + ownNanos, reached);
+    }
+
+    private CampaignResult runOrSaveAndThrow(Campaign campaign) {
+        try {
+            return campaign.run(() -> observe(campaign.finds(), campaign.tally()));
+        } catch (Throwable e) {
+            files.save(campaign.finds()).stream().map(FindFiles.Saved::schedule).filter(Objects::nonNull)
+                    .forEach(file -> context.listener().note("found before the following error: " + file));
+            if (e.getCause() instanceof UsageException || e.getCause() instanceof UncontrolledException) {
+                throw (RuntimeException) e.getCause();
+            } else if (e.getCause() instanceof HookError mistake) {
+                throw mistake;
+            }
+            throw e;
+        }
+    }
+
+    private void observe(List<Find> failures, Tally tally) {
+        if (nanosToFailure == 0 && !failures.isEmpty()) {
+            nanosToFailure = tally.nanos();
+        }
+        files.save(failures);
+        sampleBranches(tally);
+        List<String> lines = new ArrayList<>(distribution.processes(tally));
+        lines.add(Quantity.of(tally.executions(), "execution") + ", " + Math.round(tally.nanos() / 1e9) + " s");
+        context.listener().progress(String.join("\n", lines));
+    }
+
+    private void sampleBranches(Tally tally) {
+        int now = code.map(CodeUnderTest::branches).orElse(0);
+        lastGrowth = now > branches ? tally.executions() : lastGrowth;
+        branches = now;
+    }
+
+    private ReachedCode reached(Tally tally) {
+        sampleBranches(tally);
+        boolean growing = 2 * lastGrowth > tally.executions();
+        return code.map(own -> new ReachedCode(own.sources(), growing, own.executionData(), own.remarks()))
+                .orElse(ReachedCode.NONE);
+    }
+}

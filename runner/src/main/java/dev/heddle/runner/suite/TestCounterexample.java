@@ -1,0 +1,202 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.minimizer.explanation.Narrator;
+import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.SpaceTime;
+import dev.heddle.report.page.RecordedExecution;
+import dev.heddle.runner.pipeline.Counterexample;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A failing execution of an existing test, with the results of the stages that it has passed. */
+final class TestCounterexample implements Counterexample {
+    private final TestExecutor executor;
+    private final String test;
+    private final TestTally tally;
+    private final FailureFiles files;
+    private final OrderPlan plan;
+    private final TestReplays replays;
+    private final List<String> remarks = new ArrayList<>();
+    private Path schedule;
+    private Path page;
+    private boolean repeats = true;
+    private Examples examples;
+    /** The shortest failing execution, or null if it has not been recorded. */
+    private TestExecutor.Recorded shortest;
+    private boolean minimized;
+    private Story story = Story.NONE;
+
+    /** A failing and a passing trial, each of which may be null. */
+    private record Examples(Trial failing, Trial passing) {
+        boolean isComplete() {
+            return failing != null && passing != null;
+        }
+    }
+
+    /** Saves the schedule of a tally's failure. */
+    TestCounterexample(TestExecutor executor, String test, TestTally tally, FailureFiles files) {
+        this.executor = executor;
+        this.test = test;
+        this.tally = tally;
+        this.files = files;
+        plan = files.options().plan();
+        replays = new TestReplays(executor, test);
+        examples = new Examples(tally.failing, tally.passing);
+        schedule = files.saveSchedule(test, tally.failing);
+    }
+
+    @Override
+    public boolean verify() {
+        // Each replay of an exceeded limit would use up the limit again, and an accepted failure needs no explanation.
+        if (tally.failing.excess(test) != null || tally.kept && tally.passing != null && tally.isListed()) {
+            return false;
+        }
+        // A replay that a stop has cut short proves nothing.
+        repeats = executor.isStopped() || executor.replay(tally.failing.order(), test).failed(test)
+                || executor.isStopped();
+        return repeats;
+    }
+
+    @Override
+    public void minimize() {
+        boolean inTime = executor.beforeDeadline(() -> {
+            lookForPass();
+            minimized = isolate() && record(replays.shortest(examples.failing), this::failsAlike);
+            if (!minimized) {
+                record(examples.failing.order(), trial -> trial.failed(test));
+            }
+        });
+        if (!inTime) {
+            remarks.add("There was no time to minimize and explain this order.");
+            if (examples.passing == null && files.options().accepts(tally) && !executor.isStopped()) {
+                // Only a test that can pass is accepted, and a time limit must not decide that.
+                lookForPass();
+            }
+        }
+    }
+
+    /** Looks for a passing execution if the search has tried only a few. */
+    private void lookForPass() {
+        if (tally.isOpen()) {
+            TestSelection all = examples.failing.order().selection();
+            // The other tests of a large class would take most of the time.
+            TestSelection alone = all.with(List.of(test));
+            boolean failsAlone = failsAlike(executor.replay(Order.fixed(alone, plan.beginsAt()), test));
+            examples = search(failsAlone ? alone : all, ClassSearch.FEWEST_ORDERS, examples);
+        }
+    }
+
+    /** Leaves out the other tests of the class if possible. Returns false if the schedule is not to be minimized. */
+    private boolean isolate() {
+        if (examples.passing != null && !tally.kept && !test.equals(TestProgress.FIXTURE)) {
+            int executions = plan.isTimed() ? Math.max(OrderPlan.EXECUTIONS, tally.executions) : plan.executions();
+            Examples alone = search(examples.failing.order().selection().with(List.of(test)),
+                    Math.max(ClassSearch.FEWEST_ORDERS, executions), new Examples(null, null));
+            if (alone.isComplete() && tally.executions == 1 && !alone.failing.order().deviations().isEmpty()) {
+                // Only the default schedule was asked for, so the failure of another would explain the wrong thing.
+                return false;
+            }
+            examples = alone.isComplete() ? alone : examples;
+        }
+        return examples.passing != null || tally.kept;
+    }
+
+    /** Runs executions until the test has both passed, and failed in the same way as before. */
+    private Examples search(TestSelection selection, int executions, Examples known) {
+        Order fixed = Order.fixed(selection, examples.failing.order().beginsAt());
+        Examples found = known;
+        for (int i = 0; i < executions && !found.isComplete(); i++) {
+            NumberedExecution execution = new NumberedExecution(plan.seed(), i);
+            Trial trial = executor.search(fixed, test, execution, examples.failing.shared());
+            found = new Examples(found.failing == null && failsAlike(trial) ? trial : found.failing,
+                    found.passing == null && trial.passed(test) ? trial : found.passing);
+        }
+        return found;
+    }
+
+    private boolean failsAlike(Trial trial) {
+        return trial.failedAs(examples.failing, test);
+    }
+
+    /** Records a schedule, and saves it as the shortest. Returns false if it does not fail while it is recorded. */
+    private boolean record(Order order, Predicate<Trial> fails) {
+        TestExecutor.Recorded recorded = executor.record(order, test);
+        if (fails.test(recorded.trial())) {
+            shortest = recorded;
+            schedule = files.saveSchedule(test, recorded.trial());
+        }
+        return shortest == recorded;
+    }
+
+    @Override
+    public void explain() {
+        if (minimized && !executor.beforeDeadline(() -> narrate(shortest.trial()))) {
+            remarks.add("There was no time to explain this schedule.");
+        }
+    }
+
+    private void narrate(Trial failing) {
+        Order order = failing.order();
+        if (examples.passing != null && order.deviations().isEmpty()
+                && executor.replay(order.withSeed(examples.passing.order().seed()), test).passed(test)) {
+            remarks.add("It passes in the same order with another seed: the result depends on random numbers, or on"
+                    + " the order of a hash table.");
+        }
+        story = Narrator.tell(replays, null, order.schedule(test), failing.failures().get(test).violation());
+        failing.failedBefore(test).ifPresent(
+                first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
+    }
+
+    @Override
+    public void save() {
+        if (shortest != null) {
+            Trial failing = shortest.trial();
+            Outcome failed = new Outcome.Violated(failing.failures().get(test).violation());
+            SpaceTime diagram = new SpaceTime(FailureFiles.schedule(test, failing), shortest.record(), failed);
+            RecordedExecution execution = RecordedExecution.of("failing", diagram, story, executor::source);
+            page = files.savePage(test, failing, execution, saved().replay());
+        }
+    }
+
+    @Override
+    public Path schedule() {
+        return schedule;
+    }
+
+    TestVerdict.Saved saved() {
+        String replay = schedule == null ? "" : files.options().replayCommand().apply(schedule);
+        return new TestVerdict.Saved(schedule, page, replay);
+    }
+
+    /** Returns false if the failure has not occurred again in the same schedule. */
+    boolean repeats() {
+        return repeats;
+    }
+
+    /** Returns true if the test is known to pass in some schedule. */
+    boolean passesSomehow() {
+        return examples.passing != null || minimized && replays.hasPassed();
+    }
+
+    Optional<Trial> shortest() {
+        return Optional.ofNullable(shortest).map(TestExecutor.Recorded::trial);
+    }
+
+    /** Returns the explanation, which has no lines if the test never passes. */
+    Story story() {
+        return story;
+    }
+
+    /** Returns the explanation without its headline, and further sentences. */
+    List<String> lines() {
+        return Stream.concat(story.body().stream(), remarks.stream()).toList();
+    }
+}

@@ -1,0 +1,38 @@
+package dev.heddle.runner.verify;
+
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.save.RunFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The verification of a scenario's saved schedules. */
+public record ReplayCheck(RunContext context, ResolvedTarget target, RunFiles files) {
+    /** Verifies a saved schedule. Renames the file and its hashes if the replay does not show the violation. */
+    public Verified verify(Path file, Schedule schedule, String nameIfFailed) {
+        context.listener().begins("replaying " + file.getFileName());
+        if (schedule.header().timing().simulated()) {
+            saveHashes(file, schedule);
+        }
+        Verification result =
+                context.control().stopRequested() ? Verification.NONE : context.verifier().verify(file, schedule);
+        if (!result.failed() || context.control().stopRequested()) {
+            return new Verified(file, result.failed() ? Verification.NONE : result);
+        }
+        Path renamed = files.rename(file, nameIfFailed);
+        if (Files.exists(SecondHashes.beside(file))) {
+            files.rename(SecondHashes.beside(file), SecondHashes.beside(renamed).getFileName().toString());
+        }
+        return new Verified(renamed, result.renamed(file.toString(), renamed.toString()));
+    }
+
+    private void saveHashes(Path file, Schedule schedule) {
+        files.saveOptional(SecondHashes.beside(file).getFileName().toString(), () -> context
+                .unlessStopped(() -> target.record(schedule)).map(steps -> SecondHashes.of(schedule, steps)));
+    }
+
+    /** A saved schedule with the result of its replay. */
+    public record Verified(Path file, Verification result) {}
+}
