@@ -111,7 +111,7 @@ class CheckTest {
     @Test
     void leavesNoPageOfAnEarlierSearch() throws IOException {
         Path folder = Path.of("target", "heddle", CheckTest.class.getName() + ".leavesNoPageOfAnEarlierSearch");
-        Path page = Files.writeString(Files.createDirectories(folder).resolve("campaign.html"), "no violation");
+        Path page = Files.writeString(Files.createDirectories(folder).resolve("index.html"), "no violation");
 
         assertThrows(UsageException.class, () -> Heddle.check(() -> full().clients(0)));
 

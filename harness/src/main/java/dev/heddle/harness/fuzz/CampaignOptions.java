@@ -39,6 +39,6 @@ public record CampaignOptions(
     public String kindOf(Find find) {
         boolean byFaults = run.limits().timed() && find.outcome() instanceof Outcome.Violated violated
                 && violated.violation().kind().isEmpty();
-        return byFaults ? find.shape() + " " + FindCauses.faults(find.schedule()) : find.shape();
+        return byFaults ? find.shape() + " " + FailureSignature.faults(find.schedule()) : find.shape();
     }
 }

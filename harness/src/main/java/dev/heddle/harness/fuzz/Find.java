@@ -9,11 +9,9 @@ import dev.heddle.harness.strategy.Outcome;
  * @param execution the execution's number in the campaign, from 0
  * @param outcome a violation, uncontrolled behavior of the target, or an error in the user's hooks
  * @param schedule the executed events, up to the failing step
- * @param cause a line that tells finds apart in more detail than their {@link #shape}; empty unless the find is a
- *     violation
+ * @param cause the {@link FailureSignature} as a line; empty unless the outcome is a violation
  */
 public record Find(long execution, Outcome outcome, Schedule schedule, String cause) {
-
     /** Creates a find without a cause. */
     public Find(long execution, Outcome outcome, Schedule schedule) {
         this(execution, outcome, schedule, "");

@@ -70,9 +70,12 @@ final class Worker {
                     h.withSeed(coordinator.world().seed()).withServers(coordinator.world().port().servers().values())
                             .withViolation(outcome instanceof Outcome.Violated v ? v.violation().shape() : "");
             Schedule schedule = new Schedule(own, coordinator.events());
-            return new Find(current, outcome, schedule, outcome instanceof Outcome.Violated violated
-                    ? FindCauses.of(violated.violation(), violated.liveness() ? "" : coordinator.lastStep(), schedule)
-                    : "");
+            if (!(outcome instanceof Outcome.Violated violated)) {
+                return new Find(current, outcome, schedule);
+            }
+            String step = violated.liveness() ? "" : coordinator.lastStep();
+            FailureSignature signature = FailureSignature.of(violated.violation(), step, schedule);
+            return new Find(current, outcome, schedule, signature.toString());
         } catch (HookError unwritable) {
             return new Find(current, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
         }

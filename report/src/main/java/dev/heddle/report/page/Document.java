@@ -23,10 +23,10 @@ final class Document {
                 .replaceAll(placeholder -> Matcher.quoteReplacement(parts.get(placeholder.group())));
     }
 
-    /** Returns a content security policy that allows only the given style and script, if any. */
+    /** Returns a content security policy that allows only the given style and script. */
     static String policy(String script, String style) {
-        return "default-src 'none'; script-src " + (script.isEmpty() ? "'none'" : "'" + hash(script) + "'")
-                + "; style-src '" + hash(style) + "'; base-uri 'none'; form-action 'none'";
+        return "default-src 'none'; script-src '" + hash(script)
+                + "'; style-src '" + hash(style) + "'; base-uri 'none'; form-action 'none'";
     }
 
     private static String hash(String text) {

@@ -1,9 +1,10 @@
 package dev.heddle.report.page;
 
 import java.util.List;
+import java.util.Map;
 
-/** A part of a campaign's page, below the violations. */
-public sealed interface Section permits Section.Table, Section.Notes, UnreachedCode, SourceListing {
+/** A part of the summary page, below the results. */
+public sealed interface Section permits Section.Table, Section.Notes, Section.Links, UnreachedCode, SourceListing {
     String title();
 
     /** Returns the contents below the title as HTML. */
@@ -45,6 +46,17 @@ public sealed interface Section permits Section.Table, Section.Notes, UnreachedC
         public String body() {
             StringBuilder html = new StringBuilder("<ul>");
             lines.forEach(line -> html.append("<li>").append(Document.escaped(line)).append("</li>"));
+            return html.append("</ul>").toString();
+        }
+    }
+
+    /** Links to files beside the page, each with its description. */
+    record Links(String title, Map<String, String> files) implements Section {
+        @Override
+        public String body() {
+            StringBuilder html = new StringBuilder("<ul>");
+            files.forEach((file, description) -> html.append("<li>").append(Document.escaped(description)).append(", ")
+                    .append(Document.linked(file, "<code>" + Document.escaped(file) + "</code>")).append("</li>"));
             return html.append("</ul>").toString();
         }
     }

@@ -3,15 +3,16 @@ package dev.heddle.report.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.report.page.CampaignPage;
-import dev.heddle.report.page.CampaignPage.Figure;
-import dev.heddle.report.page.CampaignPage.Form;
-import dev.heddle.report.page.CampaignPage.Kind;
 import dev.heddle.report.page.Section;
+import dev.heddle.report.page.SummaryPage;
+import dev.heddle.report.page.SummaryPage.Heading;
+import dev.heddle.report.page.SummaryPage.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,21 +27,20 @@ class CampaignInChromium extends Browsing {
         Section table = new Section.Table("Messages " + HOSTILE,
                 List.of("kind", "Leader", "Follower", "Candidate", "a mode with a very long name"),
                 List.of(List.of("RequestVote", "1,024", "", "77", "1,000,000,000"), List.of(HOSTILE, "", "", "", "1")));
-        List<Section> sections = List.of(table, new Section.Notes("Not covered", List.of("this", HOSTILE)));
-        String page = new CampaignPage("raft", List.of(new Figure("1,000", "executions")),
-                List.of(new Kind("election-safety", "n1 and n2", 12, "report.html",
-                        List.of(new Form("found", "20 deliveries", "found.schedule"),
-                                new Form("other violation, log-matching", "1 delivery", "other.schedule")))),
-                sections).html();
-        return opened(1400, 900, Files.writeString(folder.resolve("campaign.html"), page));
+        Section links = new Section.Links("Schedules", new TreeMap<>(Map.of(
+                "found.schedule", "found: 20 deliveries", "other.schedule", "other violation, log-matching")));
+        String page = new SummaryPage(new Heading("raft", "One kind of violation", false),
+                List.of(new Result("failed", "election-safety", "report.html", "n1 and n2", "", List.of())),
+                List.of(table, new Section.Notes("Not covered", List.of("this", HOSTILE)), links)).html();
+        return opened(1400, 900, Files.writeString(folder.resolve("index.html"), page));
     }
 
     @Test
     void aCardLeadsToItsPageAndItsSchedules() throws IOException {
         Page page = campaign();
-        String links = "[...document.querySelectorAll('.kind a')].map(a => a.href.split('/').pop())";
+        String links = "[...document.querySelectorAll('main a')].map(a => a.href.split('/').pop())";
         assertEquals(List.of("report.html", "found.schedule", "other.schedule"), page.evaluate(links).value());
-        assertEquals("other.schedule", page.text(".kind p a:last-of-type"));
+        assertEquals("other.schedule", page.text(".card li:last-of-type a"));
     }
 
     @Test

@@ -44,7 +44,7 @@ class RaftInChromium extends Browsing {
 
     @Test
     void theCampaignPageShowsItsCoverage() throws IOException {
-        Page page = opened(1400, 900, written("raft-raft-46-1/campaign.html"));
+        Page page = opened(1400, 900, written("raft-raft-46-1/index.html"));
         List<String> titles = page.texts("h2");
         assertTrue(titles.containsAll(List.of("Properties", "Faults")), titles::toString);
         List<String> rows = page.texts("tbody th");

@@ -28,7 +28,7 @@ class ReportInChromium extends CourierReports {
     void linksToTheCampaignIfThereIsOne() throws IOException {
         story();
         assertEquals(false, page.evaluate(SHOWN).value());
-        opened(390, 900, "campaign.html", recorded("minimized", STORY));
+        opened(390, 900, "index.html", recorded("minimized", STORY));
         assertEquals(true, page.evaluate(SHOWN).value());
         assertTrue(page.overflow() <= 0, () -> "it is wider than the window by " + page.overflow());
         for (String scheme : List.of("light", "dark")) {
@@ -38,7 +38,7 @@ class ReportInChromium extends CourierReports {
         }
         page.press("Tab");
         assertEquals("campaign", page.evaluate("document.activeElement.id").text());
-        assertTrue(page.evaluate("document.activeElement.href").text().endsWith("/campaign.html"));
+        assertTrue(page.evaluate("document.activeElement.href").text().endsWith("/index.html"));
     }
 
     @Test

@@ -2,8 +2,9 @@ package dev.heddle.report.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.report.page.SuitePage;
-import dev.heddle.report.page.SuitePage.Result;
+import dev.heddle.report.page.SummaryPage;
+import dev.heddle.report.page.SummaryPage.Heading;
+import dev.heddle.report.page.SummaryPage.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class SuiteInChromium extends Browsing {
     private Path folder;
 
     private Page suite(Result... results) throws IOException {
-        String html = new SuitePage(HOSTILE, false, List.of(results)).html();
+        String html = new SummaryPage(new Heading(HOSTILE, HOSTILE, false), List.of(results), List.of()).html();
         return opened(1400, 900, Files.writeString(folder.resolve("index.html"), html));
     }
 

@@ -26,7 +26,7 @@ class ReportPageTest {
         Story story = new Story(command, lines, lines, Story.Conclusion.of(command));
         List<RecordedExecution> executions =
                 List.of(RecordedExecution.of("found", execution, story, file -> List.of(command)));
-        return new ReportPage(executions, "replay it", "campaign.html").html();
+        return new ReportPage(executions, "replay it", "index.html").html();
     }
 
     private static String only(String page, String pattern) {

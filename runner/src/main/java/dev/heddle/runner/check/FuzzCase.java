@@ -4,9 +4,9 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.TargetSource;
-import dev.heddle.runner.overview.CampaignFile;
 import dev.heddle.runner.pipeline.FuzzResult;
 import dev.heddle.runner.pipeline.FuzzRun;
+import dev.heddle.runner.pipeline.ScenarioSummary;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.settings.SearchSettings;
@@ -34,8 +34,11 @@ record FuzzCase(SearchSettings settings, ScenarioName scenario, LoadedScenario l
         RunContext context = new RunContext(log, RunControl.NONE, new FreshLoaderVerifier(loaded, test));
         RunFiles files = RunFiles.in(folder(), target.header(), log::note);
         FuzzResult result = new FuzzRun(context, target, files, plan).run(log::found);
+        if (plan.accepted().growing()) {
+            log.note(plan.accepted().update(result.verdicts(), folder().getParent()));
+        }
         CaseResult judged = new SearchJudge(values.get(Settings.CORPUS), values.get(Settings.KEEP), test::replay)
-                .judge(result, target, new CampaignFile(result).saveIn(files));
+                .judge(result, target, new ScenarioSummary(result).saveIn(files));
         return result.report() == null || result.primary().isEmpty() ? judged : judged.shownIn(result.report());
     }
 

@@ -8,9 +8,9 @@ import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.overview.CampaignFile;
 import dev.heddle.runner.pipeline.FuzzResult;
 import dev.heddle.runner.pipeline.ScenarioFailure;
+import dev.heddle.runner.pipeline.ScenarioSummary;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
         List<String> notes = new ArrayList<>(result.reach());
         notes.add(0, "no violation in " + Quantity.of(result.search().tally().executions(), "execution"));
         if (page != null) {
-            notes.add(new CampaignFile(result).pointer(page));
+            notes.add(new ScenarioSummary(result).pointer(page));
         }
         return CaseResult.passed(notes);
     }

@@ -10,6 +10,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.search.ScenarioSearch;
 import dev.heddle.runner.verdict.SearchEvidence;
+import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,6 +46,18 @@ public record FuzzResult(
         // A slower machine reaches a limit sooner, which must not hide a violation.
         return finds.stream().min(Comparator.comparing(ScenarioFailure::exceedsLimit)
                 .thenComparingInt(find -> ExitCode.rank(find.exit())));
+    }
+
+    /** Returns a verdict for each failure, and one for all accepted failures if there are any. */
+    public List<TestVerdict> verdicts() {
+        List<TestVerdict> verdicts = new ArrayList<>(finds.stream().map(ScenarioFailure::verdict).toList());
+        List<String> accepted = search.tally().extent().causes().keySet().stream().filter(plan::accepts).toList();
+        if (!accepted.isEmpty()) {
+            verdicts.add(new TestVerdict(options().header().target(), "", TestVerdict.Kind.KNOWN,
+                    new TestVerdict.Executions(0, 0, null, 0, false, Set.copyOf(accepted)),
+                    "has " + Quantity.of(accepted.size(), "accepted failure"), accepted, null));
+        }
+        return verdicts;
     }
 
     /** Returns the exit code of the run. */

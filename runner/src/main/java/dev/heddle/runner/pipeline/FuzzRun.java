@@ -4,6 +4,7 @@ import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.minimize.Minimization;
+import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.search.ScenarioSearch;
@@ -20,24 +21,30 @@ import java.util.function.Consumer;
  * @param plan the options of the search and of minimizing
  */
 public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files, Plan plan) {
-    /** The file name of the page about the whole search. */
-    public static final String CAMPAIGN_PAGE = "campaign.html";
-
     /**
      * The options of a run.
      *
      * @param minimizing the limits of minimizing each find, or null to keep finds as they are
      * @param distribution divides the campaign among processes
-     * @param accepted the causes of the finds that are only counted
+     * @param accepted the failures that are only counted
      */
-    public record Plan(
-            CampaignOptions campaign, Minimization.Terms minimizing, Distribution distribution, Set<String> accepted) {}
+    public record Plan(CampaignOptions campaign, Minimization.Terms minimizing, Distribution distribution,
+            AcceptedFailures accepted) {
+        /** Returns the listed failure signatures of the scenario. */
+        public Set<String> listed() {
+            return accepted.signatures(campaign.header().target());
+        }
+
+        public boolean accepts(String signature) {
+            return accepted.growing() || listed().contains(signature);
+        }
+    }
 
     /** @param verified receives each failure once it has been saved and verified, before it is minimized */
     public FuzzResult run(Consumer<ScenarioFailure> verified) {
         target.source().remark().ifPresent(context.listener()::note);
         ScenarioSearch.Result search = new ScenarioSearch(context, target, files, plan.distribution)
-                .run(plan.campaign, plan.accepted::contains);
+                .run(plan.campaign, plan::accepts);
         List<ScenarioFailure> failures = new ArrayList<>();
         search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
         new Pipeline(context.control()::stopRequested, context.listener()::note).run(failures, verified);

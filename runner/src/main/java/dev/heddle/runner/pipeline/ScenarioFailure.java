@@ -4,6 +4,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.fuzz.Find;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.explanation.Story;
@@ -14,9 +15,12 @@ import dev.heddle.runner.minimize.MinimizedFind;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.save.FindFiles;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verify.ReplayCheck;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A failing execution of a scenario, with the results of the stages that it has passed. */
 public final class ScenarioFailure implements Counterexample {
@@ -73,7 +77,7 @@ public final class ScenarioFailure implements Counterexample {
             Explainer.Shown found = new Explainer.Shown("found", find.schedule(), schedule);
             page = explainer.savePage(primary ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
                     shortened() ? List.of(minimized.shown(), found) : List.of(found), story(),
-                    run.plan().campaign().keepGoing() ? FuzzRun.CAMPAIGN_PAGE : null);
+                    run.plan().campaign().keepGoing() ? RunSummary.SUMMARY : null);
         }
     }
 
@@ -155,5 +159,18 @@ public final class ScenarioFailure implements Counterexample {
     /** Returns the violation of the {@link #shortest} schedule. */
     public Violation shortestViolation() {
         return shortened() ? minimized.minimized().execution().violation() : violation();
+    }
+
+    /** Returns the verdict on the violated property, or on the whole scenario if the failure is no violation. */
+    TestVerdict verdict() {
+        String message = violation() != null ? shortestViolation().detail()
+                : error() != null ? error().getMessage() : uncontrolled().what();
+        String origin = "execution " + Quantity.of(find.execution());
+        return new TestVerdict(run.target().header().target(), violation() == null ? "" : violation().shape(),
+                exit() == ExitCode.REJECTED ? TestVerdict.Kind.REJECTED : TestVerdict.Kind.FAILED,
+                new TestVerdict.Executions(1, 1, find.execution(), 0, false), message,
+                Stream.concat(Stream.of(origin), story().body().stream()).toList(),
+                schedule == null ? null
+                        : new TestVerdict.Saved(shortest(), page, run.context().verifier().command(shortest())));
     }
 }

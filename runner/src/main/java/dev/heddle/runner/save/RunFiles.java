@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -143,13 +144,22 @@ public final class RunFiles {
 
     /** Saves a binary file. Returns it, or null if that failed. */
     public Path save(String name, byte[] content) {
+        return write(name, directory -> content);
+    }
+
+    /** Saves a file whose content has paths relative to its directory. Returns it, or null if that failed. */
+    public Path saveRelative(String name, Function<Path, String> content) {
+        return write(name, directory -> content.apply(directory).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Path write(String name, Function<Path, byte[]> content) {
         try {
-            return WholeFile.write(folder().resolve(name), content);
+            return WholeFile.write(folder().resolve(name), content.apply(folder));
         } catch (IOException | UnsupportedOperationException e) {
             String problem = "cannot write " + name + " below " + out + ": " + FileErrors.words(e);
             boolean moved = moveToTemporaryFolder();
             notes.accept(problem + (moved ? "; trying " + out : ""));
-            return moved ? save(name, content) : null;
+            return moved ? write(name, content) : null;
         }
     }
 

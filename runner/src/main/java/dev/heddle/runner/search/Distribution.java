@@ -4,6 +4,7 @@ import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.LocalQueue;
 import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.runner.Shard;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,21 @@ import java.util.Optional;
 public interface Distribution {
     /** Runs all executions in this process. */
     Distribution NONE = options -> new LocalQueue(options, 0, 1);
+
+    /** Returns the distribution that runs every N-th execution, beginning with the K-th. */
+    static Distribution of(Shard shard) {
+        return new Distribution() {
+            @Override
+            public ExecutionQueue queue(CampaignOptions options) {
+                return new LocalQueue(options, shard.number() - 1, shard.of());
+            }
+
+            @Override
+            public boolean isPart() {
+                return true;
+            }
+        };
+    }
 
     /** Returns the queue of this process's executions. */
     ExecutionQueue queue(CampaignOptions options);

@@ -3,7 +3,6 @@ package dev.heddle.runner.settings;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.CampaignOptions;
-import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Checks;
@@ -22,9 +21,6 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.minimize.Minimization;
 import dev.heddle.runner.pipeline.FuzzRun;
 import dev.heddle.runner.search.Distribution;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +29,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns the settings for a scenario into the header and the options of its search, for all ways in. */
@@ -56,7 +51,8 @@ public record SearchSettings(SettingValues values) {
     public String caseName() {
         return "fuzz seed " + values.seed()
                 + values.find(Settings.EXECUTIONS).map(most -> ", " + Quantity.of(most, "execution")).orElse("")
-                + (values.has(Settings.TIME) ? ", " + values.text(Settings.TIME) : "");
+                + (values.has(Settings.TIME) ? ", " + values.text(Settings.TIME) : "")
+                + values.find(Settings.SHARD).map(shard -> ", shard " + shard).orElse("");
     }
 
     /** Returns the header with which a target is opened for new executions; see {@link #complete}. */
@@ -125,7 +121,7 @@ public record SearchSettings(SettingValues values) {
         return resolved.withTiming(timing(resolved.target().preferences().timing()));
     }
 
-    /** Returns the plan of a search. A part of a search leaves its finds as they are, for {@code merge} to minimize. */
+    /** Returns the plan of a search. The distribution applies unless the settings select a shard. */
     public FuzzRun.Plan plan(ResolvedTarget resolved, Distribution distribution) {
         CampaignOptions search = campaign(resolved);
         Minimization.Terms minimizing = new Minimization.Terms(
@@ -133,18 +129,8 @@ public record SearchSettings(SettingValues values) {
                 FreshExecutions.of(search.strategy(), search.settings(), search.run().limits()),
                 new MinimizerOptions(values.jobs(), MinimizerOptions.QUICK_REPLAYS,
                         values.limit(Settings.MINIMIZE_TIME)).lookingAfresh());
-        boolean minimizes = !values.get(Settings.NO_MINIMIZE) && !distribution.isPart();
-        return new FuzzRun.Plan(search, minimizes ? minimizing : null, distribution,
-                values.find(Settings.ACCEPT).map(this::acceptedCauses).orElse(Set.of()));
-    }
-
-    private Set<String> acceptedCauses(Path file) {
-        try {
-            return Files.readAllLines(file).stream().map(String::strip).collect(Collectors.toSet());
-        } catch (IOException e) {
-            throw new UsageException(
-                    values.spelling(Settings.ACCEPT) + ": cannot read " + file + ": " + FileErrors.words(e), e);
-        }
+        return new FuzzRun.Plan(search, values.get(Settings.NO_MINIMIZE) ? null : minimizing,
+                values.find(Settings.SHARD).map(Distribution::of).orElse(distribution), values.accepted());
     }
 
     /** Returns the options with which executions of a target are generated and checked. */

@@ -2,6 +2,9 @@ package dev.heddle.runner.settings;
 
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.save.AcceptedFailures;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,6 +109,15 @@ public final class SettingValues {
 
     public int jobs() {
         return find(Settings.JOBS).orElse(Runtime.getRuntime().availableProcessors());
+    }
+
+    /** Reads the accepted failures. A file that the user names must exist, unless it is going to be written. */
+    public AcceptedFailures accepted() {
+        Path file = find(Settings.ACCEPT).orElse(get(Settings.CORPUS).resolve(AcceptedFailures.FILE_NAME));
+        if (has(Settings.ACCEPT) && !get(Settings.WRITE_ACCEPTED) && !Files.exists(file)) {
+            throw new UsageException(spelling(Settings.ACCEPT) + ": cannot read " + file + ": no such file");
+        }
+        return AcceptedFailures.read(file, get(Settings.WRITE_ACCEPTED));
     }
 
     /** Returns the value of a limit, or {@link Long#MAX_VALUE} if there is none. */

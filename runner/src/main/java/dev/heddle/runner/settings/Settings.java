@@ -25,7 +25,7 @@ import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing.Model;
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.settings.Setting.Role;
 import dev.heddle.runner.settings.Setting.Scope;
 import dev.heddle.runner.settings.Setting.Topic;
@@ -127,10 +127,6 @@ public final class Settings {
             FLAG,
             "Continue after a violation, and keep one find of each kind.");
 
-    public static final Setting<Path> ACCEPT = add("accept", new Role(SCENARIOS, SEARCH),
-            FILE,
-            "A file with the causes of known finds, one on each line. The search only counts them.");
-
     public static final Setting<Long> MINIMIZE_TIME = add("minimizeTime", new Role(SCENARIOS, SEARCH),
             DURATION,
             "The time limit for minimizing each find. Default: no limit.");
@@ -156,13 +152,14 @@ public final class Settings {
             FILE,
             "Replay only this schedule in the test that it belongs to, instead of searching.");
 
-    public static final Setting<Share> SHARE = add("share", new Role(EXISTING_TESTS, PROCESS),
-            of("K/N", Share::parse),
-            "Run only the K-th of N parts of the test classes; the command merge combines the results.");
+    public static final Setting<Shard> SHARD = add("shard", new Role(BOTH, PROCESS), of("K/N", Shard::parse),
+            "Run only the K-th of N shards: every N-th test class, or every N-th execution of a scenario.");
 
-    public static final Setting<Boolean> WRITE_KNOWN_FLAKY = add("writeKnownFlaky", new Role(EXISTING_TESTS, PROCESS),
-            FLAG,
-            "List the flaky tests in known-flaky.txt of the corpus, so that they no longer fail a run.");
+    public static final Setting<Path> ACCEPT = add("accept", new Role(BOTH, PROCESS), FILE,
+            "The list of accepted failures, which do not fail a run. Default: accepted-failures.txt in the corpus.");
+
+    public static final Setting<Boolean> WRITE_ACCEPTED = add("writeAccepted", new Role(BOTH, PROCESS), FLAG,
+            "Add the flaky tests and the violations of this run to the list of accepted failures.");
 
     public static final Setting<Boolean> ACCEPT_UNSUPPORTED = add(
             "acceptUnsupported", new Role(EXISTING_TESTS, PROCESS),

@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -39,7 +39,7 @@ final class ClassSearch {
 
     private final SuiteOptions options;
     private final BooleanSupplier stopped;
-    private final FailureSignatures signatures;
+    private final TestSignatures signatures;
     private final Map<String, TestTally> tallies = new LinkedHashMap<>();
 
     /** The names by which the framework can select tests, in order. */
@@ -88,7 +88,7 @@ final class ClassSearch {
         this.stopped = stopped;
         this.selection = selection;
         this.options = options;
-        signatures = new FailureSignatures(options.classes());
+        signatures = new TestSignatures(options.classes());
     }
 
     Outlook outlook() {
@@ -350,7 +350,7 @@ final class ClassSearch {
     }
 
     private TestTally tally(String test) {
-        return tallies.computeIfAbsent(test, any -> new TestTally(trial -> signatures.of(trial, test),
-                signature -> options.known().lists(selection.className() + "#" + test, signature)));
+        return tallies.computeIfAbsent(test, any -> new TestTally(trial -> signatures.of(trial, test).toString(),
+                options.known().signatures(selection.className() + "#" + test)::contains));
     }
 }

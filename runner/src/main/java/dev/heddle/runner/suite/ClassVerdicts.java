@@ -10,8 +10,10 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.minimizer.explanation.Sentences;
 import dev.heddle.runner.pipeline.Pipeline;
-import dev.heddle.runner.suite.TestVerdict.Kind;
-import dev.heddle.runner.suite.TestVerdict.Reason;
+import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict.Kind;
+import dev.heddle.runner.verdict.TestVerdict.Reason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -121,7 +123,7 @@ final class ClassVerdicts {
             return of(test, Kind.REJECTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
                     List.of("fix: " + tally.rejection.remedy()));
         }
-        KnownFlaky known = files.options().known();
+        AcceptedFailures known = files.options().known();
         if (tally.passing != null && known.hasOrder(name(test)) && !stopped.getAsBoolean()) {
             return of(test, Kind.FIXED, tally, "passes in its saved order now; remove it from " + known.file(),
                     List.of());

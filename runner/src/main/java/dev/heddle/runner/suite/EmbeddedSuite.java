@@ -2,16 +2,18 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.BuildTool;
 import dev.heddle.runner.check.CallingTest;
 import dev.heddle.runner.check.TestLog;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.lang.ref.Cleaner;
 import java.nio.file.Path;
@@ -94,7 +96,7 @@ public final class EmbeddedSuite {
     /** Returns true if a class belongs to another part of the run, or if only one schedule is to be replayed. */
     public static boolean leavesOutTests(Class<?> type, UnaryOperator<String> properties) {
         Build build = new Build(properties);
-        return build.settings.has(Settings.SCHEDULE) || !build.isInShare(type);
+        return build.settings.has(Settings.SCHEDULE) || !build.isInShard(type);
     }
 
     /**
@@ -128,11 +130,11 @@ public final class EmbeddedSuite {
     private static void judgeAndSave(
             Map<Class<?>, List<String>> classes, Build build, BiConsumer<Class<?>, List<TestVerdict>> receiver) {
         Map<String, Class<?>> own = new TreeMap<>();
-        classes.keySet().stream().filter(build::isInShare).forEach(type -> own.put(type.getName(), type));
+        classes.keySet().stream().filter(build::isInShard).forEach(type -> own.put(type.getName(), type));
         boolean saves = !classes.isEmpty();
         BuildFolder folder = build.folder();
         if (saves) {
-            folder.begin(build.share(), own.keySet());
+            folder.begin(build.shard(), own.keySet());
         }
         Map<String, List<TestVerdict>> judged = new TreeMap<>();
         simulate(classes, OrderPlan.EXECUTIONS, build, new SuiteRun.Verdicts() {
@@ -147,7 +149,7 @@ public final class EmbeddedSuite {
             }
         });
         if (saves) {
-            folder.save(build.share(), judged).ifPresent(TestLog::print);
+            folder.save(build.shard(), judged).ifPresent(TestLog::print);
         }
         classes.keySet().forEach(type -> receiver.accept(type, judged.getOrDefault(type.getName(), List.of())));
     }
@@ -159,7 +161,7 @@ public final class EmbeddedSuite {
         }
         Class<?> first = classes.keySet().iterator().next();
         SuiteOptions options = options(classes.keySet(), executions, build);
-        List<TestSelection> selected = classes.keySet().stream().filter(build::isInShare)
+        List<TestSelection> selected = classes.keySet().stream().filter(build::isInShard)
                 .map(type -> new TestSelection(type.getName(), classes.get(type))).toList();
         Queue<TestExecutor> idle = IDLE.computeIfAbsent(first.getClassLoader(), EmbeddedSuite::closedWith);
         try (TestLog log = new TestLog(classes.size() == 1 ? first.getSimpleName() : "tests", "starting")) {
@@ -167,7 +169,7 @@ public final class EmbeddedSuite {
                     .acceptingUnsupported(build.acceptsUnsupported())
                     .run(selected, build.settings.jobs(), receiver);
             if (options.known().growing()) {
-                log.note(build.folder().update(options.known(), verdicts));
+                log.note(options.known().update(verdicts, build.folder().path().getParent()));
             }
             return verdicts;
         }
@@ -190,8 +192,8 @@ public final class EmbeddedSuite {
         Build build = new Build(properties);
         List<TestVerdict> others =
                 unreported.stream().map(one -> one.accepting(build.acceptsUnsupported())).toList();
-        Verdict verdict = new SuiteReports(Stream.concat(reported.stream(), others.stream()).toList(),
-                build.folder().path()).verdict(build.share().isShard(), ACCEPT);
+        Verdict verdict = new RunSummary(Stream.concat(reported.stream(), others.stream()).toList(),
+                build.folder().path()).verdict(build.shard().isShard(), ACCEPT);
         return verdict.passed() || reported.stream().anyMatch(TestVerdict::failsBuild)
                 ? Optional.empty()
                 : Optional.of(error(
@@ -264,13 +266,13 @@ public final class EmbeddedSuite {
             return BuildFolder.present(testCommand.orElse(""));
         }
 
-        Share share() {
-            return settings.find(Settings.SHARE).orElse(Share.WHOLE);
+        Shard shard() {
+            return settings.find(Settings.SHARD).orElse(Shard.WHOLE);
         }
 
-        boolean isInShare(Class<?> type) {
+        boolean isInShard(Class<?> type) {
             // This JVM may see only some classes of the build, so the part of a class must not depend on the others.
-            return !share().select(List.of(type.getName())).isEmpty();
+            return !shard().select(List.of(type.getName())).isEmpty();
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.save.RunSummary;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,7 +26,7 @@ record FailureFiles(SuiteOptions options, Consumer<String> notes) {
 
     /** Saves the report page of a failure. Returns its file, or null. */
     Path savePage(String test, Trial failing, RecordedExecution execution, String replay) {
-        ReportPage page = new ReportPage(List.of(execution), replay, "../" + SuiteReports.SUMMARY);
+        ReportPage page = new ReportPage(List.of(execution), replay, "../" + RunSummary.SUMMARY);
         return files(schedule(test, failing)).save(name(test) + ".html", page.html());
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.runner.suite;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.schedule.Corpus;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.SettingValues;
@@ -16,12 +17,12 @@ import java.util.stream.Stream;
 /**
  * The settings of a run of existing tests.
  *
- * @param kept the schedules that are replayed first. Those of the known flaky tests are added.
+ * @param kept the schedules that are replayed first. Those of the accepted failures are added.
  * @param out the folder for schedules and pages
  * @param replayCommand returns the command that replays a saved schedule
  */
 public record SuiteOptions(
-        TestClasses classes, OrderPlan plan, List<Schedule> kept, KnownFlaky known, Path out,
+        TestClasses classes, OrderPlan plan, List<Schedule> kept, AcceptedFailures known, Path out,
         Function<Path, String> replayCommand) {
     public SuiteOptions {
         kept = Stream.concat(kept.stream(), known.schedules().stream()).toList();
@@ -34,10 +35,9 @@ public record SuiteOptions(
         long executions = values.withDefaultLimit(Settings.EXECUTIONS, OrderPlan.EXECUTIONS).limit(Settings.EXECUTIONS);
         OrderPlan plan = new OrderPlan(values.seed(), values.find(Settings.BEGINS_AT).orElse(null),
                 only.isPresent() ? 0 : (int) Math.min(executions, Integer.MAX_VALUE), values.limit(Settings.TIME));
-        Path corpus = values.get(Settings.CORPUS);
-        return new SuiteOptions(classes, plan, only.map(List::of).orElseGet(() -> corpus(corpus)),
-                only.isPresent() ? KnownFlaky.NONE : KnownFlaky.read(corpus, values.get(Settings.WRITE_KNOWN_FLAKY)),
-                out, replayCommand);
+        List<Schedule> kept = only.map(List::of).orElseGet(() -> corpus(values.get(Settings.CORPUS)));
+        return new SuiteOptions(
+                classes, plan, kept, only.isPresent() ? AcceptedFailures.NONE : values.accepted(), out, replayCommand);
     }
 
     /** Returns the schedules of tests in a folder, which need not exist. */

@@ -9,6 +9,8 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -94,7 +96,7 @@ public final class SuiteRun {
             throw e.getCause() instanceof RuntimeException ofWorker ? ofWorker : e;
         }
         List<TestVerdict> verdicts = collector.finish();
-        SuiteReports.neglect(verdicts).ifPresent(listener::note);
+        RunSummary.neglect(verdicts).ifPresent(listener::note);
         // The default schedule has no preemptions at all, so it would be misleading to name some libraries.
         Caveats caveats = new Caveats(Stream
                 .concat(runs.stream().flatMap(run -> run.remarks().stream()), Orphans.withoutClass(options).stream())

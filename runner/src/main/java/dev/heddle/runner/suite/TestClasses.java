@@ -12,7 +12,6 @@ import java.util.List;
  * @param assertions true if {@code assert} statements are enabled
  */
 public record TestClasses(List<Path> path, boolean assertions) {
-
     public TestClasses {
         path = List.copyOf(path);
     }

@@ -9,6 +9,7 @@ import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.runner.pipeline.Counterexample;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

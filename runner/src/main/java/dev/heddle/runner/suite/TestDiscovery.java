@@ -1,7 +1,6 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.FileErrors;
-
 import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestSelection;

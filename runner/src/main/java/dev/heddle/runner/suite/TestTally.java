@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -11,7 +12,7 @@ final class TestTally {
     /** The number of executions in which the test has passed or failed. */
     int executions;
     int failures;
-    Integer firstFailed;
+    Long firstFailed;
     UncontrolledBehavior rejection;
 
     /** True if the framework has skipped the test on purpose. */

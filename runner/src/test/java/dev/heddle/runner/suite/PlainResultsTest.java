@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.runner.suite.TestVerdict.Kind;
+import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,7 +136,7 @@ class PlainResultsTest {
 
     @Test
     void aTestThatHasFailedByItselfStaysFailedWhenItsSlowFixtureIsRejected() {
-        TestVerdict.Executions failedOnce = new TestVerdict.Executions(1, 1, 0, 0, false);
+        TestVerdict.Executions failedOnce = new TestVerdict.Executions(1, 1, 0L, 0, false);
         List<TestVerdict> verdicts = Stream.of(TestProgress.FIXTURE, "a")
                 .map(test -> new TestVerdict("C", test, Kind.FAILED, failedOnce, "why", List.of(), null)).toList();
         ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), SLOW_FIXTURE, true);

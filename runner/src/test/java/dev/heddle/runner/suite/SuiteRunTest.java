@@ -10,7 +10,9 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.check.TestClassPath;
 import dev.heddle.runner.check.TestLog;
-import dev.heddle.runner.suite.TestVerdict.Kind;
+import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -51,7 +53,7 @@ class SuiteRunTest {
     /** Returns the verdicts of {@code heddle test}, which runs no rejected test on the plain runtime. */
     private Map<String, TestVerdict> test(String name, int executions, RunControl control) {
         SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(SuiteRunTest.class), true),
-                new OrderPlan(1, null, executions, OrderPlan.UNTIMED), List.of(), KnownFlaky.NONE,
+                new OrderPlan(1, null, executions, OrderPlan.UNTIMED), List.of(), AcceptedFailures.NONE,
                 folder.resolve("out"), Path::toString);
         try (TestLog log = new TestLog(name, "running")) {
             return new SuiteRun(options, log, control)

@@ -55,7 +55,7 @@ class TestTallyTest {
 
         add(passing, trial(Status.SKIPPED), failing, trial(Status.FAILED), trial(Status.PASSED));
 
-        assertEquals(List.of(4, 2, 2), List.of(tally.executions, tally.failures, tally.firstFailed));
+        assertEquals(List.of(4, 2, 2L), List.of(tally.executions, tally.failures, tally.firstFailed));
         assertSame(passing, tally.passing);
         assertSame(failing, tally.failing);
     }

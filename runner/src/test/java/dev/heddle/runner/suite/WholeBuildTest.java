@@ -12,10 +12,15 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.TestClassPath;
-import dev.heddle.runner.suite.TestVerdict.Kind;
+import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.save.MergedResults;
+import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.save.ShardResult;
+import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,12 +70,12 @@ class WholeBuildTest {
         return EXECUTORS.element();
     }
 
-    private SuiteOptions options(OrderPlan plan, KnownFlaky known, Schedule... kept) {
+    private SuiteOptions options(OrderPlan plan, AcceptedFailures known, Schedule... kept) {
         return new SuiteOptions(new TestClasses(TestClassPath.of(getClass()), true), plan, List.of(kept), known,
                 folder.resolve("out"), Path::toString);
     }
 
-    private Map<String, TestVerdict> run(String name, OrderPlan plan, KnownFlaky known, int jobs) {
+    private Map<String, TestVerdict> run(String name, OrderPlan plan, AcceptedFailures known, int jobs) {
         return run(name, options(plan, known), jobs);
     }
 
@@ -91,7 +96,7 @@ class WholeBuildTest {
     }
 
     private Map<String, TestVerdict> run(String name, OrderPlan plan) {
-        return run(name, plan, KnownFlaky.NONE, 1);
+        return run(name, plan, AcceptedFailures.NONE, 1);
     }
 
     @Test
@@ -122,7 +127,7 @@ class WholeBuildTest {
     @Test
     void concurrentTestsThatGotNoTimeAreMentioned() throws IOException {
         List<TestVerdict> verdicts = List.copyOf(run("Mixed", new OrderPlan(1, null, 30, 1)).values());
-        String markdown = Files.readString(new SuiteReports(verdicts, folder).writeMarkdown(Verdict.PASS));
+        String markdown = Files.readString(new RunSummary(verdicts, folder).writeMarkdown(Verdict.PASS));
 
         assertTrue(notes.toString().contains("the time was used up before 2 concurrent tests ran"), notes::toString);
         assertTrue(markdown.contains("the time was used up before 2 concurrent tests ran"), markdown);
@@ -145,7 +150,7 @@ class WholeBuildTest {
     @Test
     void workersThatShareAClassCountTheSameOrders() {
         TestVerdict alone = run("Mixed", TIMED).get(FLAKY);
-        TestVerdict shared = run("Mixed", TIMED, KnownFlaky.NONE, 3).get(FLAKY);
+        TestVerdict shared = run("Mixed", TIMED, AcceptedFailures.NONE, 3).get(FLAKY);
 
         assertEquals(alone.message(), shared.message());
         assertEquals(alone.executions().firstFailed(), shared.executions().firstFailed());
@@ -170,8 +175,8 @@ class WholeBuildTest {
     @SetSystemProperty(key = "disturbed", value = "true")
     void anOrderIsRepeatedOnlyOnceAfterAFailureThatDoesNotRepeat() {
         ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "ReadsProperties#isUndisturbed"),
-                new FailureFiles(options(UNTIMED, KnownFlaky.NONE), notes::add), (tests, reason, limit) -> Map.of(),
-                () -> false);
+                new FailureFiles(options(UNTIMED, AcceptedFailures.NONE), notes::add),
+                (tests, reason, limit) -> Map.of(), () -> false);
         run.runOrder(executor(), 0);
         assertEquals(1, run.outlook().failingTests());
 
@@ -185,7 +190,7 @@ class WholeBuildTest {
 
     private TestVerdict replay(Order order, String test) {
         OrderPlan onlyReplay = new OrderPlan(1, null, 0, OrderPlan.UNTIMED);
-        return run("Mixed", options(onlyReplay, KnownFlaky.NONE, order.schedule(test)), 1).get(test);
+        return run("Mixed", options(onlyReplay, AcceptedFailures.NONE, order.schedule(test)), 1).get(test);
     }
 
     @Test
@@ -215,23 +220,23 @@ class WholeBuildTest {
 
     @Test
     void aKnownFlakyTestIsListedAndDoesNotFail() {
-        KnownFlaky growing = KnownFlaky.read(folder, true);
-        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()));
+        AcceptedFailures growing = accepted(true);
+        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), folder);
 
         Map<String, TestVerdict> verdicts =
-                run("Mixed", new OrderPlan(2, null, 1, OrderPlan.UNTIMED), KnownFlaky.read(folder, false), 1);
+                run("Mixed", new OrderPlan(2, null, 1, OrderPlan.UNTIMED), accepted(false), 1);
         assertEquals(Kind.KNOWN, verdicts.get(FLAKY).outcome());
-        assertEquals(Verdict.PASS, new SuiteReports(List.copyOf(verdicts.values()), folder).verdict(false, ""));
+        assertEquals(Verdict.PASS, new RunSummary(List.copyOf(verdicts.values()), folder).verdict(false, ""));
     }
 
     @Test
     @SetSystemProperty(key = "regression", value = "false")
     void aKnownFlakyTestHidesNoOtherFailure() {
-        KnownFlaky growing = KnownFlaky.read(folder, true);
-        growing.update(List.copyOf(run("Regressing", UNTIMED, growing, 1).values()));
-        KnownFlaky known = KnownFlaky.read(folder, false);
+        AcceptedFailures growing = accepted(true);
+        growing.update(List.copyOf(run("Regressing", UNTIMED, growing, 1).values()), folder);
+        AcceptedFailures known = accepted(false);
         assertEquals(List.of(Set.of("AssertionFailedError at Regressing.pays+4")),
-                known.entries().values().stream().map(KnownFlaky.Entry::failures).toList());
+                known.entries().values().stream().map(AcceptedFailures.Entry::failures).toList());
         assertEquals(Kind.KNOWN, run("Regressing", TIMED, known, 1).get("pays").outcome());
 
         System.setProperty("regression", "true");
@@ -246,7 +251,7 @@ class WholeBuildTest {
     void theScheduleOfATestThatDoesNotExistIsReported() {
         for (String test : List.of("Mixed#renamed", "Renamed#joins")) {
             TestSelection gone = TestSelection.parse(PACKAGE + test);
-            run("Mixed", options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), KnownFlaky.NONE,
+            run("Mixed", options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), AcceptedFailures.NONE,
                     Order.fixed(gone, null).schedule(gone.tests().get(0))), 1);
         }
 
@@ -257,19 +262,19 @@ class WholeBuildTest {
     @Test
     void aKnownTestThatFailsInTheFixedOrderStaysKnown() {
         OrderPlan fixed = new OrderPlan(1, null, 1, OrderPlan.UNTIMED);
-        KnownFlaky growing = KnownFlaky.read(folder, true);
-        growing.update(List.copyOf(run("RarelyPasses", fixed, growing, 1).values()));
+        AcceptedFailures growing = accepted(true);
+        growing.update(List.copyOf(run("RarelyPasses", fixed, growing, 1).values()), folder);
 
-        assertEquals(List.of(Kind.KNOWN), run("RarelyPasses", fixed, KnownFlaky.read(folder, false), 1).values()
+        assertEquals(List.of(Kind.KNOWN), run("RarelyPasses", fixed, accepted(false), 1).values()
                 .stream().map(TestVerdict::outcome).toList());
     }
 
     @Test
     void aKnownTestStaysKnownIfThereIsNoTimeToExplainIt() throws IOException {
         String name = PACKAGE + "RarelyPasses#expectsTheOtherThreadToBeSlow";
-        Files.writeString(folder.resolve("known-flaky.txt"),
+        Files.writeString(folder.resolve("accepted-failures.txt"),
                 name + "\n  fails with AssertionFailedError at RarelyPasses.expectsTheOtherThreadToBeSlow+3");
-        SuiteOptions options = options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), KnownFlaky.read(folder, false));
+        SuiteOptions options = options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), accepted(false));
         TestSelection test = TestSelection.parse(name);
         ClassSearch search = new ClassSearch(test, options, () -> false);
         search.run(executor(), 0);
@@ -283,35 +288,35 @@ class WholeBuildTest {
 
     @Test
     void aKnownTestWhoseOrderPassesIsFixedAndOthersStillFail() throws IOException {
-        KnownFlaky growing = KnownFlaky.read(folder, true);
-        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()));
+        AcceptedFailures growing = accepted(true);
+        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), folder);
         Files.writeString(growing.file(), Files.readString(growing.file()).replace(FLAKY, "joins"));
 
-        KnownFlaky known = KnownFlaky.read(folder, false);
+        AcceptedFailures known = accepted(false);
         Map<String, TestVerdict> verdicts = run("Mixed", UNTIMED, known, 1);
         assertEquals(Kind.FIXED, verdicts.get("joins").outcome());
         assertEquals(Kind.FLAKY, verdicts.get(FLAKY).outcome());
 
-        known.update(List.copyOf(verdicts.values()));
-        assertEquals(Map.of(), KnownFlaky.read(folder, false).entries());
+        known.update(List.copyOf(verdicts.values()), folder);
+        assertEquals(Map.of(), accepted(false).entries());
     }
 
     @Test
     void aKnownTestWhoseOrderNoLongerFitsIsNotFixed() throws IOException {
-        KnownFlaky growing = KnownFlaky.read(folder, true);
-        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()));
+        AcceptedFailures growing = accepted(true);
+        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), folder);
         Files.writeString(growing.file(), Files.readString(growing.file()).replace("Thread-", "Renamed-"));
 
         assertEquals(Kind.KNOWN, run("Mixed", new OrderPlan(1, null, 1, OrderPlan.UNTIMED),
-                KnownFlaky.read(folder, false), 1).get(FLAKY).outcome());
+                accepted(false), 1).get(FLAKY).outcome());
     }
 
     @Test
     void aKnownTestThatAlwaysFailsStillFails() throws IOException {
-        Files.writeString(folder.resolve("known-flaky.txt"), PACKAGE + "BrokenFixture#" + TestProgress.FIXTURE);
+        Files.writeString(folder.resolve("accepted-failures.txt"), PACKAGE + "BrokenFixture#" + TestProgress.FIXTURE);
 
         assertEquals(Kind.FAILED,
-                run("BrokenFixture", UNTIMED, KnownFlaky.read(folder, false), 1).get(TestProgress.FIXTURE).outcome());
+                run("BrokenFixture", UNTIMED, accepted(false), 1).get(TestProgress.FIXTURE).outcome());
     }
 
     @Test
@@ -319,34 +324,35 @@ class WholeBuildTest {
         List<String> classes = List.of("E", "A", "D", "B", "C");
 
         assertEquals(List.of("A", "B", "C", "D", "E"), Stream.of(1, 2, 3)
-                .flatMap(number -> new Share(number, 3).select(classes).stream()).sorted().toList());
+                .flatMap(number -> new Shard(number, 3).select(classes).stream()).sorted().toList());
     }
 
     @Test
     void mergingKeepsTheVerdictsAndNeedsAllParts() throws IOException {
-        TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4, 0.5, true),
+        TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4L, 0.5, true),
                 "fails", List.of("one", "two"), new TestVerdict.Saved(folder.resolve("a.schedule"), null, "replay"));
-        Path first = new SuiteResults(0, new Share(1, 2), List.of(flaky)).write(folder);
-        Path second = new SuiteResults(0, new Share(2, 2), List.of()).write(folder);
+        Path first = new ShardResult(0, new Shard(1, 2), List.of(flaky)).write(folder);
+        Path second = new ShardResult(0, new Shard(2, 2), List.of()).write(folder);
 
-        assertEquals(List.of(flaky), SuiteResults.merge(List.of(first, first, second), true));
-        assertEquals("a result of part 2 of 2 is missing; run that part with the same tests, and name its folder too",
-                assertThrows(UsageException.class, () -> SuiteResults.merge(List.of(first), true)).getMessage());
+        assertEquals(List.of(flaky), merged(List.of(first, first, second)));
+        assertEquals("the results of 2/2 are missing or incomplete; run those shards with the same tests, and name"
+                + " their directories too",
+                assertThrows(UsageException.class, () -> merged(List.of(first))).getMessage());
     }
 
     @Test
     void aPartOfAnotherModuleDoesNotReplaceAMissingPart() throws IOException {
-        Path first = new SuiteResults(7, new Share(1, 2), List.of()).write(folder);
-        Path second = new SuiteResults(8, new Share(2, 2), List.of()).write(folder);
+        Path first = new ShardResult(7, new Shard(1, 2), List.of()).write(folder);
+        Path second = new ShardResult(8, new Shard(2, 2), List.of()).write(folder);
 
-        assertThrows(UsageException.class, () -> SuiteResults.merge(List.of(first, second), true));
+        assertThrows(UsageException.class, () -> merged(List.of(first, second)));
     }
 
     @Test
     void theProgressNamesAClassThatIsStuck() throws InterruptedException {
         AtomicLong nanos = new AtomicLong();
         ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "Mixed"),
-                new FailureFiles(options(UNTIMED, KnownFlaky.NONE), notes::add), null, () -> false);
+                new FailureFiles(options(UNTIMED, AcceptedFailures.NONE), notes::add), null, () -> false);
         ClassScheduler queue = new ClassScheduler(List.of(run), UNTIMED, () -> false, nanos::get);
 
         ClassScheduler.Work first = queue.next(null);
@@ -361,5 +367,13 @@ class WholeBuildTest {
     void theProgressIsABarWithTheTimeLeft() {
         assertEquals("[#####---------------] 214 tests, 1,200 orders, 1 failing, 7:05 left",
                 new SuiteProgress(0.25, 214, 1_200, 1, TimeUnit.SECONDS.toNanos(425)).line());
+    }
+
+    private static List<TestVerdict> merged(List<Path> files) {
+        return MergedResults.read(files).requireAllShards().verdicts();
+    }
+
+    private AcceptedFailures accepted(boolean growing) {
+        return AcceptedFailures.read(folder.resolve(AcceptedFailures.FILE_NAME), growing);
     }
 }

@@ -10,10 +10,10 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.check.SearchJudge;
-import dev.heddle.runner.overview.CampaignFile;
 import dev.heddle.runner.pipeline.FuzzResult;
 import dev.heddle.runner.pipeline.FuzzRun;
 import dev.heddle.runner.pipeline.ScenarioFailure;
+import dev.heddle.runner.pipeline.ScenarioSummary;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.search.Distribution;
@@ -53,7 +53,7 @@ final class FuzzCommand extends Subcommand {
 
     @Override
     public Integer call() {
-        return distribution.run(classPath(), output()::remark, this::run);
+        return distribution.run(settings(), classPath(), output()::remark, this::run);
     }
 
     private List<Path> classPath() {
@@ -61,7 +61,8 @@ final class FuzzCommand extends Subcommand {
     }
 
     private int run(Distribution processes) {
-        SettingValues values = settings().withDefaultLimit(Settings.TIME, "60s");
+        SettingValues values =
+                settings().withDefaultLimit(Settings.TIME, "60s").with(Settings.NO_MINIMIZE, !minimizes());
         Header header = configuration.header(target, values.find(Settings.SEED).orElse(environment().seed()), values);
         output().seed(header.seed(), values.has(Settings.SEED));
         TerminalListener listener = new TerminalListener(output(), status());
@@ -75,8 +76,11 @@ final class FuzzCommand extends Subcommand {
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = new RunContext(listener, environment().control(), verifier());
             FuzzResult result = new FuzzRun(context, resolved, files, plan).run(this::tell);
+            if (plan.accepted().growing()) {
+                output().remark(plan.accepted().update(result.verdicts(), Path.of(out)));
+            }
             FuzzReport report = new FuzzReport(result, environment().interrupts().requested(), secondsBefore);
-            Path campaign = new CampaignFile(result).saveIn(files);
+            Path campaign = new ScenarioSummary(result).saveIn(files);
             int exit = report(report, json(report, resolved, campaign), files, campaign);
             if (values.get(Settings.KEEP) && !asTest) {
                 result.primary().filter(find -> find.violation() != null && find.replayable())
@@ -89,9 +93,14 @@ final class FuzzCommand extends Subcommand {
         }
     }
 
-    /** Returns true if finds are minimized now. With {@code --share}, {@code merge} minimizes them. */
+    /** Returns true if finds are minimized now. With {@code --shard}, {@code merge} minimizes them. */
     private boolean minimizes() {
-        return !settings().get(Settings.NO_MINIMIZE) && !distribution.isPart();
+        return !settings().get(Settings.NO_MINIMIZE) && !isMergedLater();
+    }
+
+    /** Returns true for a shard, unless a build judges it by itself. */
+    private boolean isMergedLater() {
+        return settings().has(Settings.SHARD) && !asTest;
     }
 
     private Verifier verifier() {
@@ -134,12 +143,12 @@ final class FuzzCommand extends Subcommand {
         FuzzResult result = report.result();
         json.put("campaign", campaign);
         files.save(SUMMARY, json + "\n");
-        if (distribution.isPart() && !report.interrupted()) {
-            output().remark(distribution.savePart(result, classPath(), files));
+        if (isMergedLater() && !report.interrupted()) {
+            output().remark(distribution.saveShard(result, settings(), classPath(), files));
         }
         (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
         if (campaign != null && result.finds().isEmpty()) {
-            output().detail(new CampaignFile(result).pointer(campaign));
+            output().detail(new ScenarioSummary(result).pointer(campaign));
         } else if (campaign != null && settings().get(Settings.KEEP_GOING)) {
             output().detail("all finds are in " + FuzzReport.text(campaign));
         }

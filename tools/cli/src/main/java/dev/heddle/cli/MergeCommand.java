@@ -1,19 +1,19 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.distribution.PartFile;
+import dev.heddle.cli.distribution.CommandSettings;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.save.MergedResults;
+import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.save.ShardResult;
 import dev.heddle.runner.settings.Settings;
-import dev.heddle.runner.suite.SuiteReports;
-import dev.heddle.runner.suite.SuiteResults;
-import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,14 +21,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code heddle merge}: combines the results of {@code fuzz --share}. Runs {@code fuzz} on the failing executions only,
- * which gives the result of a single-machine run. For {@code test}, it sums up the verdicts of parts and modules.
+ * {@code heddle merge}: combines the results of {@code fuzz --shard}. Runs {@code fuzz} on the failing executions only,
+ * which gives the result of a single-machine run. For {@code test}, it sums up the verdicts of shards and modules.
  *
  * <p>The results are not trusted: the class path and all other files come from the command line only.
  */
-@Command(name = "merge", description = "Combine the results of 'fuzz --share' or 'test' into one report.")
+@Command(name = "merge", description = "Combine the results of 'fuzz --shard' or 'test' into one report.")
 final class MergeCommand extends Subcommand {
-    @Parameters(paramLabel = "FOLDER", arity = "1..*", description = "Folders with the results of all parts.")
+    @Parameters(paramLabel = "FOLDER", arity = "1..*", description = "Folders with the results of all shards.")
     private List<Path> folders;
 
     @Mixin
@@ -50,20 +50,23 @@ final class MergeCommand extends Subcommand {
 
     @Override
     public Integer call() {
-        SuiteReports.deleteSummary(Path.of(out));
-        List<Path> files = files(PartFile::isName);
-        List<Path> ofTests = files(SuiteResults::isName);
-        if (!files.isEmpty() && !ofTests.isEmpty()) {
-            throw new UsageException("the folders have results of both 'fuzz' (" + files.get(0) + ") and 'test' ("
-                    + ofTests.get(0) + "); merge each kind by itself");
-        } else if (!ofTests.isEmpty()) {
-            return mergeTests(ofTests);
-        } else if (files.isEmpty()) {
-            throw new UsageException("there is no result of 'fuzz --share' or 'test' in " + folders.get(0)
+        RunSummary.deleteSummary(Path.of(out));
+        List<Path> files = folders.stream().flatMap(folder -> resultFiles(folder).stream()).distinct().toList();
+        if (files.isEmpty()) {
+            throw new UsageException("there is no result of 'fuzz --shard' or 'test' in " + folders.get(0)
                     + "; give the folders that were passed to --out, or target/heddle/test of each module");
         }
+        MergedResults merged = MergedResults.read(files);
+        ShardResult.Search search = merged.results().get(0).search();
+        return search == null ? summarize(partial ? merged : merged.requireAllShards()) : rerun(search, files);
+    }
+
+    private int rerun(ShardResult.Search search, List<Path> files) {
+        if (!CommandSettings.areRecorded(search.arguments())) {
+            throw ShardResult.damaged(files.get(0), null);
+        }
         List<String> arguments = new ArrayList<>(List.of("fuzz"));
-        arguments.addAll(PartFile.read(files.get(0)).arguments());
+        arguments.addAll(search.arguments());
         arguments.addAll(classPath.arguments());
         Stream.ofNullable(config).forEach(file -> arguments.add("--config=" + file));
         settings().find(Settings.ACCEPT).ifPresent(file -> arguments.add("--accept=" + file));
@@ -72,20 +75,16 @@ final class MergeCommand extends Subcommand {
         return CommandTree.execute(environment(), output(), arguments.toArray(String[]::new));
     }
 
-    private int mergeTests(List<Path> files) {
-        List<TestVerdict> verdicts = SuiteResults.merge(files, !partial).stream()
+    private int summarize(MergedResults merged) {
+        List<TestVerdict> verdicts = merged.verdicts().stream()
                 .map(verdict -> verdict.accepting(settings().get(Settings.ACCEPT_UNSUPPORTED))).toList();
         verdicts.stream().map(TestVerdict::news).filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
-        SuiteReports.neglect(verdicts).ifPresent(output()::remark);
-        return SuiteConclusion.print(new SuiteReports(verdicts, Path.of(out)), output(), false, partial,
+        RunSummary.neglect(verdicts).ifPresent(output()::remark);
+        return SuiteConclusion.print(new RunSummary(verdicts, Path.of(out)), output(), false, partial,
                 result -> result);
     }
 
-    private List<Path> files(Predicate<Path> isResult) {
-        return folders.stream().flatMap(folder -> files(folder, isResult).stream()).distinct().toList();
-    }
-
-    private static List<Path> files(Path folder, Predicate<Path> isResult) {
+    private static List<Path> resultFiles(Path folder) {
         try (Stream<Path> all = Files.walk(folder)) {
             List<Path> files = all.sorted().toList();
             // With --out among the results, a link would redirect what is written.
@@ -94,7 +93,7 @@ final class MergeCommand extends Subcommand {
                         throw new UsageException(
                                 link + " is a symbolic link, which no result of Heddle contains; remove it");
                     });
-            return files.stream().filter(isResult).toList();
+            return files.stream().filter(file -> ShardResult.isName(String.valueOf(file.getFileName()))).toList();
         } catch (IOException e) {
             throw new UsageException("cannot read " + folder + ": " + FileErrors.words(e), e);
         }

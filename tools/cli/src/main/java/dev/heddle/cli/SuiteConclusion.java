@@ -4,10 +4,10 @@ import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
-import dev.heddle.runner.suite.SuiteReports;
-import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,13 +26,13 @@ final class SuiteConclusion {
      * @param more adds further members to the JSON
      */
     static int print(
-            SuiteReports suite, Output output, boolean interrupted, boolean isPart, UnaryOperator<Json> more) {
+            RunSummary suite, Output output, boolean interrupted, boolean isPart, UnaryOperator<Json> more) {
         Setting<?> accept = Settings.ACCEPT_UNSUPPORTED;
         Verdict verdict = interrupted
                 ? Verdict.INTERRUPTED
                 : suite.verdict(isPart, Launch.isInBuild() ? "-D" + accept.property() : accept.option());
         String summary = interrupted ? "interrupted; so far " + suite.summary()
-                : suite.verdicts().isEmpty() && isPart ? "there are no tests in this part" : suite.summary();
+                : suite.verdicts().isEmpty() && isPart ? "there are no tests in this shard" : suite.summary();
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
         String reason = interrupted ? "" : verdict.reason();
         // A build shows the message of the JSON.

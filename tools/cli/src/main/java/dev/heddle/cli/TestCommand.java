@@ -8,19 +8,19 @@ import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.report.junit.TestReport;
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.save.ShardResult;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.suite.SuiteOptions;
-import dev.heddle.runner.suite.SuiteReports;
-import dev.heddle.runner.suite.SuiteResults;
 import dev.heddle.runner.suite.SuiteRun;
 import dev.heddle.runner.suite.TestClasses;
 import dev.heddle.runner.suite.TestDiscovery;
-import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,12 +72,12 @@ final class TestCommand extends Subcommand {
     @Override
     public Integer call() {
         RunFiles.requireWritable(out.toString());
-        SuiteReports.deleteSummary(out);
-        Share part = settings().find(Settings.SHARE).orElse(Share.WHOLE);
+        RunSummary.deleteSummary(out);
+        Shard shard = settings().find(Settings.SHARD).orElse(Shard.WHOLE);
         boolean replays = settings().has(Settings.SCHEDULE);
         boolean acceptsUnsupported = settings().get(Settings.ACCEPT_UNSUPPORTED);
         if (!replays) {
-            RunFiles.deleteEarlier(out, SuiteResults.file(out, part).getFileName().toString()::equals);
+            RunFiles.deleteEarlier(out, shard.fileName()::equals);
         }
         List<Path> paths = classPath.paths();
         if (paths.isEmpty()) {
@@ -87,7 +87,7 @@ final class TestCommand extends Subcommand {
         List<TestSelection> all = replays ? List.of(SuiteOptions.subject(options.kept().get(0)))
                 : selected != null ? TestDiscovery.read(selected) : discover(paths);
         List<String> names = all.stream().map(TestSelection::className).toList();
-        List<String> own = part.select(names);
+        List<String> own = shard.select(names);
         RunFiles.deleteEarlier(reports == null ? out : reports, TestReport.fileNames(own)::contains);
         List<TestSelection> classes = all.stream().filter(type -> own.contains(type.className())).toList();
         Reporter reporter = new Reporter();
@@ -104,19 +104,19 @@ final class TestCommand extends Subcommand {
         if (!interrupted && selected == null) {
             requireAll(classes, verdicts);
         }
-        if (settings().get(Settings.WRITE_KNOWN_FLAKY)) {
-            output().news(List.of(options.known().update(verdicts)));
+        if (settings().get(Settings.WRITE_ACCEPTED)) {
+            output().news(List.of(options.known().update(verdicts, out)));
         }
         if (!interrupted && !replays) {
-            save(new SuiteResults(Set.copyOf(names).hashCode(), part, verdicts));
+            save(new ShardResult(Set.copyOf(names).hashCode(), shard, verdicts));
         }
-        return SuiteConclusion.print(new SuiteReports(verdicts, out), output(), interrupted, part.isShard(),
+        return SuiteConclusion.print(new RunSummary(verdicts, out), output(), interrupted, shard.isShard(),
                 result -> result.put("seed", settings().seed()).put("notCovered", caveats.notCovered())
                         .put("races", caveats.races()));
     }
 
     private SuiteOptions options(List<Path> paths) {
-        for (Setting<?> ofSearch : List.of(Settings.SHARE, Settings.WRITE_KNOWN_FLAKY, Settings.BEGINS_AT)) {
+        for (Setting<?> ofSearch : List.of(Settings.SHARD, Settings.WRITE_ACCEPTED, Settings.BEGINS_AT)) {
             if (settings().has(Settings.SCHEDULE) && settings().has(ofSearch)) {
                 throw new UsageException(
                         ofSearch.option() + " has no effect on a schedule; remove the option, or edit the schedule");
@@ -125,7 +125,7 @@ final class TestCommand extends Subcommand {
         return SuiteOptions.of(TestClasses.on(paths), settings(), out, this::replayCommand);
     }
 
-    private void save(SuiteResults results) {
+    private void save(ShardResult results) {
         try {
             results.write(out);
         } catch (IOException e) {
@@ -175,7 +175,7 @@ final class TestCommand extends Subcommand {
         @Override
         public void ofClass(String className, List<TestVerdict> verdicts) {
             try {
-                SuiteReports.writeXml(verdicts, reports == null ? out : reports);
+                RunSummary.writeXml(verdicts, reports == null ? out : reports);
             } catch (IOException e) {
                 output().remark("cannot write the XML of " + className + ": " + FileErrors.words(e));
             }

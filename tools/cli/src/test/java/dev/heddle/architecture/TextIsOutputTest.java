@@ -70,7 +70,7 @@ class TextIsOutputTest {
             entry("SessionPlan", "schedule files"),
             entry("ThrowFault", "schedule files"),
             entry("EventParser", "events that the user types in the debugger"),
-            entry("KnownFlaky", "the list of known flaky tests"),
+            entry("AcceptedFailures", "the list of accepted failures"),
             entry("TraceComparison", "the hash files of an audit"),
             entry("CommandLine", "the line prefixes of a child JVM"),
             entry("FreshJvm", "the line prefixes of a child JVM"));

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A search tells finds apart, goes on past accepted ones, and says which situations it has missed. */
 class CausesTest {
-
     @TempDir
     private Path folder;
 
@@ -28,14 +27,20 @@ class CausesTest {
         List<String> causes = ((Map<?, ?>) fuzz("both", "--keep-going --json").json().get("causes")).keySet().stream()
                 .map(Object::toString).toList();
         assertEquals(2, causes.size(), causes.toString());
-        Path accepted = Files.write(folder.resolve("accepted"),
-                causes.stream().filter(cause -> cause.contains("IllegalStateException")).toList());
+        Path accepted = folder.resolve("accepted");
+        assertEquals(ExitCode.OK, fuzz("both", "--write-accepted --accept " + accepted).exit());
+        List<String> lines = Files.readAllLines(accepted);
+        causes.forEach(cause -> assertTrue(lines.contains("  fails with " + cause), lines::toString));
+        Files.write(accepted, lines.stream().filter(line -> !line.contains("IllegalArgumentException")).toList());
         CliRun rest = fuzz("both", "--accept " + accepted);
         assertTrue(rest.out().contains("IllegalArgumentException: rare"), rest.toString());
 
-        CliRun none = fuzz("both", "--accept " + Files.write(accepted, causes));
+        CliRun none = fuzz("both", "--accept " + Files.write(accepted, lines));
         assertEquals(ExitCode.OK, none.exit(), none.toString());
         assertTrue(none.out().contains("no other violation") && none.out().contains("(accepted)"), none.toString());
+
+        Files.writeString(accepted, Files.readString(accepted).replace("#both", "#situations"));
+        assertEquals(ExitCode.VIOLATION, fuzz("both", "--accept " + accepted).exit(), "another scenario is listed");
     }
 
     @Test
@@ -53,13 +58,10 @@ class CausesTest {
     }
 
     @Test
-    void aSearchInWhichEachExecutionEndsAtAnAcceptedFindDoesNotPass() throws IOException {
-        Map<?, ?> causes = (Map<?, ?>) CliRun.fuzzCase("PartlyHidden", folder, "--executions 5 --no-minimize"
-                + " --keep-going --json").json().get("causes");
-        Path accepted = Files.write(folder.resolve("accepted"),
-                causes.keySet().stream().map(Object::toString).toList());
+    void aSearchInWhichEachExecutionEndsAtAnAcceptedFindDoesNotPass() {
+        CliRun.fuzzCase("PartlyHidden", folder, "--executions 5 --write-accepted --corpus " + folder);
 
-        CliRun run = CliRun.fuzzCase("PartlyHidden", folder, "--executions 1 --accept " + accepted);
+        CliRun run = CliRun.fuzzCase("PartlyHidden", folder, "--executions 1 --corpus " + folder);
 
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
     }

@@ -146,8 +146,8 @@ class EarnedPassTest {
 
     @Test
     void aShardIsJudgedToo() {
-        expect("Starts#givesUpSilently", "--executions 4 --share 1/2", ExitCode.USAGE, "did not come up");
-        expect("Starts#givesUpSilently", "--executions 1 --share 2/2", ExitCode.OK, "0 executions");
+        expect("Starts#givesUpSilently", "--executions 4 --shard 1/2", ExitCode.USAGE, "did not come up");
+        expect("Starts#givesUpSilently", "--executions 1 --shard 2/2", ExitCode.OK, "0 executions");
     }
 
     @Test

@@ -47,7 +47,7 @@ class FuzzCommandTest {
         assertTrue(found("toy-greedy-45-7").startsWith("heddle-schedule 1\ntarget: toy\nnodes: 4\n"));
         try (Stream<Path> files = Files.list(schedule.getParent())) {
             assertEquals(
-                    List.of("campaign.html", "found.schedule", "minimized.schedule", "minimized.trace", "report.html",
+                    List.of("found.schedule", "index.html", "minimized.schedule", "minimized.trace", "report.html",
                             "summary.json"),
                     files.map(f -> f.getFileName().toString()).sorted().toList());
         }
@@ -135,7 +135,7 @@ class FuzzCommandTest {
         assertEquals(ExitCode.USAGE, CliRun.fuzzToy(out, "--seed", "3", "--invariant", "unknown").exit());
         for (String earlier : List.of("toy-none-3", "toy-none-3-2")) {
             assertTrue(Files.notExists(out.resolve(earlier + "/summary.json")));
-            assertTrue(Files.exists(out.resolve(earlier + "/campaign.html")));
+            assertTrue(Files.exists(out.resolve(earlier + "/index.html")));
         }
         assertTrue(Files.exists(out.resolve("toy-none-31/summary.json")));
     }
@@ -144,7 +144,7 @@ class FuzzCommandTest {
     void campaignWithoutFindsLeavesItsPage() {
         Path none = out.resolve("not/there/yet");
         assertEquals(ExitCode.OK, CliRun.toy("fuzz", "toy", "--executions", "5", "--out", none.toString()).exit());
-        assertTrue(Files.exists(none.resolve("toy-none-1/campaign.html")));
+        assertTrue(Files.exists(none.resolve("toy-none-1/index.html")));
         assertTrue(Files.exists(none.resolve("toy-none-1/summary.json")));
     }
 
@@ -168,11 +168,11 @@ class FuzzCommandTest {
         assertTrue((long) json.get("deliveriesPerSecond") > 0);
         assertEquals("fair-share", ((Map<?, ?>) violations.get(0)).get("invariant"));
         assertEquals(true, ((Map<?, ?>) violations.get(0)).get("verified"));
-        Path campaign = out.resolve("toy-greedy-45-1/campaign.html");
+        Path campaign = out.resolve("toy-greedy-45-1/index.html");
         assertEquals(campaign.toString(), json.get("campaign"));
         String page = Files.readString(campaign);
-        assertTrue(page.contains("<h2><a href=\"report.html\">fair-share</a></h2>"), page);
-        assertTrue(page.contains("<dt>executions</dt><dd>200</dd>"), page);
+        assertTrue(page.contains("<a href=\"report.html\">toy#fair-share</a>"), page);
+        assertTrue(page.contains(" 200 executions in "), page);
         assertTrue(Files.exists(campaign.resolveSibling("report.html")));
     }
 
@@ -186,7 +186,7 @@ class FuzzCommandTest {
         assertTrue(run.out().contains("\nminimized to "), run.out());
         assertTrue(run.out().contains("\nfound-2.schedule minimized to "), run.out());
         assertTrue(run.out().endsWith(" replay " + folder.resolve("minimized.schedule") + "\n"), run.out());
-        String page = Files.readString(folder.resolve("campaign.html"));
+        String page = Files.readString(folder.resolve("index.html"));
         for (String number : List.of("", "-2")) {
             Schedule small =
                     ScheduleFile.read(folder.resolve("minimized" + number + ".schedule").toString()).schedule();
@@ -196,7 +196,7 @@ class FuzzCommandTest {
             assertTrue(small.deliveries() < found.deliveries(), small.length() + " of " + found.length());
             assertTrue(Files.readString(folder.resolve("minimized" + number + ".trace"))
                     .contains("# " + invariant + " violated"));
-            assertTrue(page.contains("<br>minimized: " + small.length() + ", <a href=\"minimized" + number
+            assertTrue(page.contains("<li>minimized: " + small.length() + ", <a href=\"minimized" + number
                     + ".schedule\"><code>minimized" + number + ".schedule</code></a>"), page);
         }
         assertTrue(Files.readString(folder.resolve("found-2.html")).contains("\"name\":\"minimized\""));

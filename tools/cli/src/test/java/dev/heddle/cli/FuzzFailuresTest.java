@@ -130,7 +130,7 @@ class FuzzFailuresTest {
                 run.err());
         assertTrue(run.err().contains("no system today"), run.err());
         assertTrue(Files.exists(folder.resolve("summary.json")));
-        assertTrue(Files.exists(folder.resolve("campaign.html")));
+        assertTrue(Files.exists(folder.resolve("index.html")));
         assertTrue(Files.exists(folder.resolve("report.html")));
     }
 

@@ -49,7 +49,7 @@ class InvariantOptionTest {
 
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
         assertTrue(run.json().get("message").toString().contains("no-progress was never checked"), run.out());
-        assertEquals(ExitCode.USAGE, fuzz("throwing", " --commands 0 --share 1/2").exit());
+        assertEquals(ExitCode.USAGE, fuzz("throwing", " --commands 0 --shard 1/2").exit());
     }
 
     @Test

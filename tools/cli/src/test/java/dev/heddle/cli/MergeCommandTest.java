@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.suite.SuiteResults;
-import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.save.ShardResult;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code heddle fuzz --share}, and {@code heddle merge}. */
+/** {@code heddle fuzz --shard}, and {@code heddle merge}. */
 class MergeCommandTest {
     @TempDir
     private Path folder;
@@ -31,7 +31,7 @@ class MergeCommandTest {
     }
 
     private CliRun merge(String... options) {
-        return run("merged", Stream.concat(Stream.of("merge", folder.resolve("shares").toString(), "--json"),
+        return run("merged", Stream.concat(Stream.of("merge", folder.resolve("shards").toString(), "--json"),
                 Stream.of(options)).toArray(String[]::new));
     }
 
@@ -46,10 +46,10 @@ class MergeCommandTest {
         };
         Map<?, ?> whole = run("whole", Stream.concat(Stream.of(campaign), Stream.of("--json")).toArray(String[]::new))
                 .json();
-        for (String share : List.of("1/3", "2/3", "3/3")) {
-            CliRun run = run("shares", Stream.concat(Stream.of(campaign), Stream.of("--share", share))
+        for (String shard : List.of("1/3", "2/3", "3/3")) {
+            CliRun run = run("shards", Stream.concat(Stream.of(campaign), Stream.of("--shard", shard))
                     .toArray(String[]::new));
-            assertTrue(run.err().contains("the result of part " + share.charAt(0) + " of 3 is in "), run.err());
+            assertTrue(run.err().contains("the result of shard " + shard + " is in "), run.err());
         }
         CliRun merged = merge();
         assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
@@ -63,62 +63,62 @@ class MergeCommandTest {
 
     @Test
     void missingShareIsAnErrorUnlessTheOthersFoundSomething() {
-        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "2/2");
+        run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "2/2");
         assertRefused("the results of 1/2 are missing or incomplete, and the others found nothing");
-        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "1/2");
+        run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
         assertEquals(10L, merge().json().get("executions"));
     }
 
     @Test
     void sharesOfDifferentCampaignsAreRefused() {
-        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "1/2");
-        run("shares", "fuzz", "toy", "--seed", "8", "--executions", "10", "--share", "2/2");
+        run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
+        run("shards", "fuzz", "toy", "--seed", "8", "--executions", "10", "--shard", "2/2");
         assertRefused("--seed is '7' here and '8' in another one");
     }
 
     @Test
     void sharesMustAcceptTheSameCauses() throws IOException {
-        for (String share : List.of("1/2", "2/2")) {
-            Path causes = Files.writeString(folder.resolve("causes.txt"), "a cause of " + share);
-            run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", share, "--accept=" + causes);
+        for (String shard : List.of("1/2", "2/2")) {
+            Path causes = Files.writeString(folder.resolve("causes.txt"), "toy\n  fails with " + shard);
+            run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", shard, "--accept=" + causes);
         }
 
-        assertRefused("--accept is 'causes.txt with the checksum ", "--accept=" + folder.resolve("causes.txt"));
+        assertRefused("accepted failures is '2/2' here and '1/2' in", "--accept=" + folder.resolve("causes.txt"));
     }
 
     @Test
     void sharesMayDifferInTheirOutput() {
-        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "1/2");
-        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "2/2", "--quiet");
+        run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
+        run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "2/2", "--quiet");
 
         assertEquals(10L, merge().json().get("executions"));
     }
 
     @Test
     void invalidInputIsRejected() throws IOException {
-        Path shares = Files.createDirectories(folder.resolve("shares"));
-        assertRefused("there is no result of 'fuzz --share' or 'test' in " + shares);
-        Files.writeString(shares.resolve("part-1-of-2.json"), "part\tx");
-        assertRefused("part-1-of-2.json is damaged, or was not written by 'fuzz --share'");
-        assertTrue(CliRun.toy("fuzz", "toy", "--seed", "1", "--share", "3/2").err()
+        Path shards = Files.createDirectories(folder.resolve("shards"));
+        assertRefused("there is no result of 'fuzz --shard' or 'test' in " + shards);
+        Files.writeString(shards.resolve("result-1-of-2.json"), "part\tx");
+        assertRefused("result-1-of-2.json is damaged, or was not written by Heddle");
+        assertTrue(CliRun.toy("fuzz", "toy", "--seed", "1", "--shard", "3/2").err()
                 .contains("must be of the form K/N"));
-        assertTrue(CliRun.toy("fuzz", "toy", "--share", "1/2").err().contains("--share needs --seed"));
-        assertTrue(CliRun.toy("fuzz", "toy", "--share", "1/2", "--join", "localhost").err()
-                .contains("--join and --share cannot be combined"));
+        assertTrue(CliRun.toy("fuzz", "toy", "--shard", "1/2").err().contains("--shard needs --seed"));
+        assertTrue(CliRun.toy("fuzz", "toy", "--shard", "1/2", "--join", "localhost").err()
+                .contains("--join and --shard cannot be combined"));
     }
 
     /** Runs the only part of a campaign, and returns its file. */
     private Path onlyPart() {
-        run("shares", "fuzz", "toy", "--seed", "7", "--executions", "10", "--share", "1/1");
-        return folder.resolve("shares/toy-none-7/part-1-of-1.json");
+        run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/1");
+        return folder.resolve("shards/toy-none-7/result-1-of-1.json");
     }
 
     @Test
     @Tag("long")
     void theClassPathComesOnlyFromTheCommandLine() {
-        Path shares = folder.resolve("shares");
-        CliRun.fuzzCase("Logins", shares, "--executions 1 --commands 0 --share 1/1");
-        String[] merge = {"merge", shares.toString(), "--out", folder.resolve("merged").toString()};
+        Path shards = folder.resolve("shards");
+        CliRun.fuzzCase("Logins", shards, "--executions 1 --commands 0 --shard 1/1");
+        String[] merge = {"merge", shards.toString(), "--out", folder.resolve("merged").toString()};
         String loaded = "seed 1: dev.heddle.cases.Logins";
         assertTrue(CliRun.withTestClasses(merge).toString().contains(loaded));
         assertTrue(CliRun.distribution(merge).err().contains("give 'merge' the same --classpath"));
@@ -127,14 +127,14 @@ class MergeCommandTest {
     @Test
     @Tag("long")
     void aPartCannotBringItsOwnClasses() throws IOException {
-        Path shares = folder.resolve("shares");
-        CliRun.fuzzCase("Logins", shares, "--executions 1 --commands 0 --share 1/1");
-        Path part = shares.resolve("dev.heddle.cases.Logins-none-1/part-1-of-1.json");
+        Path shards = folder.resolve("shards");
+        CliRun.fuzzCase("Logins", shards, "--executions 1 --commands 0 --shard 1/1");
+        Path part = shards.resolve("dev.heddle.cases.Logins-none-1/result-1-of-1.json");
         Files.writeString(part, Files.readString(part).replaceFirst(",\"--", ",\"--classpath=target/test-classes\"$0"));
 
-        CliRun run = CliRun.distribution("merge", shares.toString(), "--out", folder.resolve("merged").toString());
+        CliRun run = CliRun.distribution("merge", shards.toString(), "--out", folder.resolve("merged").toString());
         assertFalse(run.toString().contains("seed 1: dev.heddle.cases.Logins"), "the class was loaded: " + run);
-        assertTrue(run.err().contains("part-1-of-1.json is damaged"), run.err());
+        assertTrue(run.err().contains("result-1-of-1.json is damaged"), run.err());
     }
 
     @ParameterizedTest
@@ -144,24 +144,24 @@ class MergeCommandTest {
         Path part = onlyPart();
         String list = "\"arguments\":[\"";
         Files.writeString(part, Files.readString(part).replace(list + "toy", list + arguments.replace(" ", "\",\"")));
-        assertRefused("part-1-of-1.json is damaged");
+        assertRefused("result-1-of-1.json is damaged");
     }
 
     @Test
     void aMemberThatIsNullIsDamage() throws IOException {
         Path part = onlyPart();
-        Files.writeString(part, Files.readString(part).replace("\"part\":", "\"part\":null,\"other\":"));
-        assertRefused("part-1-of-1.json is damaged");
+        Files.writeString(part, Files.readString(part).replace("\"shard\":", "\"shard\":null,\"other\":"));
+        assertRefused("result-1-of-1.json is damaged");
     }
 
     @Test
     void aLinkAmongTheResultsIsNotWrittenThrough() throws IOException {
         Path victim = Files.writeString(folder.resolve("victim"), "mine");
-        Path shares = Files.createDirectories(folder.resolve("shares"));
-        new SuiteResults(0, Share.WHOLE, List.of(TestVerdict.withoutClass("a"))).write(shares);
-        Files.createSymbolicLink(shares.resolve("summary.md"), victim);
+        Path shards = Files.createDirectories(folder.resolve("shards"));
+        new ShardResult(0, Shard.WHOLE, List.of(TestVerdict.withoutClass("a"))).write(shards);
+        Files.createSymbolicLink(shards.resolve("summary.md"), victim);
 
-        CliRun merged = run("shares", "merge", shares.toString());
+        CliRun merged = run("shards", "merge", shards.toString());
         assertEquals("mine", Files.readString(victim));
         assertTrue(merged.err().contains("summary.md is a symbolic link"), merged.err());
     }
@@ -173,7 +173,7 @@ class MergeCommandTest {
         Files.writeString(part, whole.replace("\"executions\":10", "\"executions\":9"));
         assertRefused("the results of 1/1 are missing or incomplete");
         Files.writeString(part, whole.substring(0, whole.indexOf("\"nanos\"")));
-        assertRefused("part-1-of-1.json is damaged");
+        assertRefused("result-1-of-1.json is damaged");
     }
 
     @Test
@@ -188,5 +188,28 @@ class MergeCommandTest {
         CliRun merged = merge(options);
         assertEquals(ExitCode.USAGE, merged.exit(), merged.toString());
         assertTrue(merged.err().contains(message), merged.err());
+    }
+
+    @Test
+    void aShardCannotCountTwice() {
+        onlyPart();
+        onlyPart();
+        assertRefused("shard 1/1 overlaps another");
+    }
+
+    @Test
+    void aShardCannotAcceptFailuresThatTheMergeWouldNotSee() {
+        assertTrue(run("shards", "fuzz", "toy", "--seed", "7", "--shard", "1/2", "--write-accepted").err()
+                .contains("--shard and --write-accepted cannot be combined"));
+    }
+
+    @Test
+    void aBuildJudgesItsShardByItself() throws IOException {
+        Map<?, ?> json = run("shards", "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--shard", "2/2",
+                "--as-test", "--json").json();
+
+        assertEquals(1, (long) ((Map<?, ?>) json.get("found")).get("execution") % 2);
+        assertTrue(file("shards", "minimized.schedule").contains("violation: fair-share"));
+        assertRefused("there is no result of");
     }
 }

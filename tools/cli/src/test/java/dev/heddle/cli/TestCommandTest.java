@@ -69,7 +69,7 @@ class TestCommandTest {
     @Test
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "soon")
     void aRunThatDoesNotEndLeavesNoEarlierResult() throws IOException {
-        for (String name : List.of("summary.md", "index.html", "tests-1-of-1.json", "notes.md",
+        for (String name : List.of("summary.md", "index.html", "result-1-of-1.json", "notes.md",
                 "TEST-dev.heddle.cases.OwnFutures.xml")) {
             Files.writeString(out.resolve(name), "an earlier run");
         }
@@ -114,14 +114,14 @@ class TestCommandTest {
     @Test
     void aPartWithOnlySkippedTestsPassesButTheWholeRunDoesNot() {
         List<CliRun> parts = Stream.of("1/2", "2/2")
-                .map(share -> test("dev.heddle.cases.OnlySkipped", "--executions", "1", "--share", share)).toList();
+                .map(shard -> test("dev.heddle.cases.OnlySkipped", "--executions", "1", "--shard", shard)).toList();
         parts.forEach(part -> assertEquals(ExitCode.OK, part.exit(), part.toString()));
         assertTrue(parts.toString().contains("1 skipped"), parts.toString());
 
         CliRun whole = CliRun.toy("merge", out.toString(), "--out", out.resolve("merged").toString());
         assertEquals(ExitCode.USAGE, whole.exit(), whole.toString());
         assertTrue(whole.err().contains("no test was checked"), whole.toString());
-        assertEquals(ExitCode.USAGE, test("dev.heddle.cases.OnlySkipped", "--share", "1/1").exit());
+        assertEquals(ExitCode.USAGE, test("dev.heddle.cases.OnlySkipped", "--shard", "1/1").exit());
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.heddle.junit;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.suite.EmbeddedSuite;
-import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.OrderPlan;
-import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;

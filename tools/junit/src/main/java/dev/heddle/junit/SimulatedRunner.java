@@ -2,7 +2,7 @@ package dev.heddle.junit;
 
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.suite.OrderPlan;
-import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;

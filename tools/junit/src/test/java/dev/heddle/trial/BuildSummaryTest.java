@@ -3,9 +3,10 @@ package dev.heddle.trial;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
+import dev.heddle.runner.save.MergedResults;
 import dev.heddle.runner.suite.EmbeddedSuite;
-import dev.heddle.runner.suite.SuiteResults;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,16 +28,16 @@ class BuildSummaryTest {
         void second() {}
     }
 
-    private static void run(String share, Class<?>... classes) {
+    private static void run(String shard, Class<?>... classes) {
         for (Class<?> type : classes) {
             EmbeddedSuite.judgeAll(Map.of(type, List.of()),
-                    Map.of("heddle.executions", "1", "heddle.share", share)::get).get(type).join();
+                    Map.of("heddle.executions", "1", "heddle.shard", shard)::get).get(type).join();
         }
     }
 
     @Test
     void theSummaryHasTheLatestRunOfEachClass() throws IOException {
-        Files.deleteIfExists(SuiteResults.file(OUT, Share.WHOLE));
+        Files.deleteIfExists(OUT.resolve(Shard.WHOLE.fileName()));
         run("1/1", One.class, Two.class, One.class);
 
         String summary = "2 tests, in the fixed order: 2 passed";
@@ -49,8 +50,12 @@ class BuildSummaryTest {
         run("1/2", One.class);
         run("2/2", One.class);
 
-        List<Path> parts = List.of(SuiteResults.file(OUT, new Share(1, 2)), SuiteResults.file(OUT, new Share(2, 2)));
-        assertEquals(List.of("first PASSED"), SuiteResults.merge(parts, true).stream()
+        List<Path> parts = List.of(OUT.resolve(new Shard(1, 2).fileName()), OUT.resolve(new Shard(2, 2).fileName()));
+        assertEquals(List.of("first PASSED"), merged(parts).stream()
                 .map(verdict -> verdict.test() + " " + verdict.outcome()).toList());
+    }
+
+    private static List<TestVerdict> merged(List<Path> files) {
+        return MergedResults.read(files).requireAllShards().verdicts();
     }
 }

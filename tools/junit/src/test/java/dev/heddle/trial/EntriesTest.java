@@ -9,9 +9,10 @@ import dev.heddle.junit.HeddleTest;
 import dev.heddle.junit.SbtTests;
 import dev.heddle.junit.Simulated;
 import dev.heddle.junit.SimulatedRunner;
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.suite.SuiteResults;
+import dev.heddle.runner.save.MergedResults;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -116,7 +117,7 @@ class EntriesTest {
 
     static class InSbt extends Ordinary {}
 
-    /** A class whose flaky test is listed in this module's {@code src/test/heddle/known-flaky.txt}. */
+    /** A class whose flaky test is listed in this module's {@code src/test/heddle/accepted-failures.txt}. */
     static class KnownInSbt extends Ordinary {}
 
     @Simulated
@@ -339,12 +340,12 @@ class EntriesTest {
 
     @Test
     void anEmptyPartPassesInSbt(@TempDir Path project) throws IOException, InterruptedException {
-        String emptyPart = new Share(1, 2).select(List.of(InSbt.class.getName())).isEmpty() ? "1/2" : "2/2";
-        assertEquals(Map.of(), inSbt("passes", "-Dheddle.share=" + emptyPart));
+        String emptyPart = new Shard(1, 2).select(List.of(InSbt.class.getName())).isEmpty() ? "1/2" : "2/2";
+        assertEquals(Map.of(), inSbt("passes", "-Dheddle.shard=" + emptyPart));
 
         ProcessBuilder builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), SbtInChildJvm.class.getName());
-        builder.environment().put("HEDDLE_SHARE", emptyPart);
+        builder.environment().put("HEDDLE_SHARD", emptyPart);
         Process child = builder.directory(project.toFile()).redirectErrorStream(true).start();
         String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, child.waitFor(), output);
@@ -352,12 +353,12 @@ class EntriesTest {
 
     @Test
     void theShardOfAnotherModuleDoesNotStandInForAMissingOne() {
-        inSbt("passes", "-Dheddle.share=1/2", "-Dheddle.testCommand=gradle :a:heddleTest");
-        inSbt("passes", "-Dheddle.share=2/2", "-Dheddle.testCommand=gradle :b:heddleTest");
+        inSbt("passes", "-Dheddle.shard=1/2", "-Dheddle.testCommand=gradle :a:heddleTest");
+        inSbt("passes", "-Dheddle.shard=2/2", "-Dheddle.testCommand=gradle :b:heddleTest");
 
         List<Path> parts = Stream.of(1, 2)
-                .map(part -> SuiteResults.file(Path.of("target/heddle/test"), new Share(part, 2))).toList();
-        assertThrows(UsageException.class, () -> SuiteResults.merge(parts, true));
+                .map(part -> Path.of("target/heddle/test").resolve(new Shard(part, 2).fileName())).toList();
+        assertThrows(UsageException.class, () -> merged(parts));
     }
 
     @Test
@@ -366,7 +367,7 @@ class EntriesTest {
         assertEquals(Map.of("passes", Status.Success, "races", Status.Failure),
                 inSbt("passes", "races", "-Dheddle.time=1h"));
 
-        assertEquals(List.of(1), SuiteResults.merge(List.of(Path.of("target/heddle/test/tests-1-of-1.json")), true)
+        assertEquals(List.of(1), merged(List.of(Path.of("target/heddle/test/result-1-of-1.json")))
                 .stream().filter(verdict -> verdict.name().equals(InSbt.class.getName() + "#passes"))
                 .map(verdict -> verdict.executions().count()).toList());
     }
@@ -387,5 +388,9 @@ class EntriesTest {
         assertTrue(sought.contains("object org.specs2.specification.core.SpecificationStructure"), sought::toString);
         Stream.of(Test.class, RepeatedTest.class, TestFactory.class, ParameterizedTest.class)
                 .forEach(annotation -> assertTrue(sought.contains(annotation.getName()), annotation.getName()));
+    }
+
+    private static List<TestVerdict> merged(List<Path> files) {
+        return MergedResults.read(files).requireAllShards().verdicts();
     }
 }

@@ -9,7 +9,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.junit.HeddleTest;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.suite.EmbeddedSuite;
-import dev.heddle.runner.suite.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.heddle.maven;
 
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.probe.TestLaunch;
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -136,7 +136,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 throw new MojoExecutionException(result.text("message"));
             }
             getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
-            Path saved = folder.resolve("tests-" + share().number() + "-of-" + share().of() + ".json");
+            Path saved = folder.resolve(shard().fileName());
             results().add(saved, result, WallClock.nanos() - startNanos);
             return Optional.of(result);
         } finally {
@@ -160,8 +160,11 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         Function<Path, Path> shown = path -> relative ? relative(path) : base().resolve(path);
         // The time is divided among the modules.
         SettingValues own = values().without(Settings.TIME).with(Settings.CORPUS, shown.apply(corpus()));
+        if (own.has(Settings.ACCEPT)) {
+            own = own.with(Settings.ACCEPT, shown.apply(own.get(Settings.ACCEPT)));
+        }
         if (schedule != null) {
-            own = own.without(Settings.BEGINS_AT, Settings.SHARE).with(Settings.SCHEDULE,
+            own = own.without(Settings.BEGINS_AT, Settings.SHARD).with(Settings.SCHEDULE,
                     shown.apply(Path.of(schedule)));
         }
         return new Options("test").add(own.arguments(supportedSettings())).put("--reports", reports())
@@ -228,8 +231,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                         json.text("message") + "; see above, and " + json.text("report")));
     }
 
-    private Share share() {
-        return values().find(Settings.SHARE).orElse(Share.WHOLE);
+    private Shard shard() {
+        return values().find(Settings.SHARD).orElse(Shard.WHOLE);
     }
 
     private BuildResults results() {
@@ -250,7 +253,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         }
         List<ResultJson> all = results().all();
         if (modules().size() > 1 && schedule == null && !all.isEmpty()) {
-            ResultJson sum = heddle(new Options("merge").add(share().isShard() ? List.of("--partial") : List.of())
+            ResultJson sum = heddle(new Options("merge").add(shard().isShard() ? List.of("--partial") : List.of())
                     .put("--out", summaryFolder(goalName()))
                     .add(results().files().stream().map(Path::toString).toList()));
             getLog().info("all modules: " + sum.text("message") + "; as Markdown in " + sum.text("markdown"));

@@ -5,7 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class DependencyTest {
                 "org.codehaus.plexus..", "dev.heddle.report.json", "org.w3c.dom..", "org.xml.sax..",
                 "org.eclipse.aether", "javax.xml..", "dev.heddle.report.junit", "dev.heddle.probe", "javax.inject",
                 "dev.heddle.runner.settings", "java..")
-                .or(belongToAnyOf(Share.class, UsageException.class)))
+                .or(belongToAnyOf(Shard.class, UsageException.class)))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));
     }
 }

@@ -6,6 +6,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.search.CampaignSettings;
 import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import java.io.File;
 import java.io.IOException;
@@ -27,17 +28,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The command-line settings that all processes of a campaign must share. */
-final class CommandSettings {
+public final class CommandSettings {
     /** The options that may differ between processes. */
     private static final Set<String> OWN = options(setting -> setting.topic() == Setting.Topic.PROCESS,
             "--join", "--bind", "--merged", "--out", "--json", "--quiet", "--debug", "--classpath",
             "--help", "--version");
 
     /**
-     * The options that {@code merge} takes from a part file, which may come from a stranger. None of them names a file.
-     * The options that do are given to {@code merge} on its own command line.
+     * The options that {@code merge} takes from a result file, which may come from a stranger. None of them names a
+     * file. The options that do are given to {@code merge} on its own command line.
      */
-    static final Set<String> RECORDED = options(
+    private static final Set<String> RECORDED = options(
             setting -> Settings.ofFuzz().contains(setting) && !OWN.contains(setting.option())
                     && !setting.type().isPath());
 
@@ -49,13 +50,14 @@ final class CommandSettings {
     }
 
     /** @param classPath the jars and folders of the user's scenario */
-    static CampaignSettings of(CommandSpec command, List<Path> classPath) {
+    static CampaignSettings of(CommandSpec command, SettingValues given, List<Path> classPath) {
         SortedMap<String, String> values = new TreeMap<>();
         command.options().stream()
                 .filter(option -> !OWN.contains(option.longestName()))
                 .forEach(option -> values.put(option.longestName(), value(option)));
-        command.positionalParameters()
-                .forEach(target -> values.put("the target", String.join(" ", target.stringValues())));
+        String target = command.positionalParameters().get(0).getValue();
+        values.put("the target", target);
+        values.put("the list of accepted failures", String.join("; ", given.accepted().signatures(target)));
         List<Path> classes = Stream.concat(Launch.classPath().stream(), classPath.stream()).toList();
         values.put("the list of jars", classes.stream().map(CommandSettings::name).collect(Collectors.joining(", ")));
         classes.forEach(path -> values.merge("the checksum of " + name(path), checksum(path), String::concat));
@@ -84,6 +86,13 @@ final class CommandSettings {
             }
         }
         return arguments;
+    }
+
+    /** Returns true if {@link #arguments} may have returned a list, so that it cannot make {@code fuzz} use a file. */
+    public static boolean areRecorded(List<String> arguments) {
+        // The command line would read an argument that begins with @ as the name of a file with more arguments.
+        return !arguments.isEmpty() && arguments.get(0).matches("[^-@\"'\\s].*") && arguments.stream().skip(1)
+                .allMatch(option -> RECORDED.stream().anyMatch(name -> option.startsWith(name + "=")));
     }
 
     /** Returns a checksum of the names and contents in a file, folder or jar. Ignores timestamps. */

@@ -1,16 +1,18 @@
 package dev.heddle.cli.distribution;
 
-import dev.heddle.harness.fuzz.CampaignOptions;
-import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.LocalQueue;
-import dev.heddle.runner.Share;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.pipeline.FuzzResult;
+import dev.heddle.runner.save.MergedResults;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.save.ShardResult;
 import dev.heddle.runner.search.CampaignSettings;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.search.Joining;
 import dev.heddle.runner.search.Joining.SharedCampaign;
+import dev.heddle.runner.search.MergedSearch;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,76 +40,52 @@ public final class DistributionOptions {
                     + " (default: 127.0.0.1, which other machines cannot reach).")
     private String address = "127.0.0.1";
 
-    @Option(
-            names = "--share",
-            paramLabel = "K/N",
-            description = "Run only the K-th of N parts of the campaign; 'merge' combines the results.")
-    private String share;
-
     @Option(names = "--merged", hidden = true, description = "The results of all parts.")
     private List<Path> merged = new ArrayList<>();
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    /** Part K of N of a campaign: every N-th execution, starting with the K-th (1-based). */
-    public record Part(int number, int of) implements Distribution {
-        @Override
-        public ExecutionQueue queue(CampaignOptions options) {
-            return new LocalQueue(options, number - 1, of);
-        }
-
-        @Override
-        public boolean isPart() {
-            return true;
-        }
-
-        /** @throws UsageException if the text does not have the form K/N */
-        static Part parse(String text) {
-            Share share = Share.parse(text);
-            return new Part(share.number(), share.of());
-        }
-    }
-
     /**
      * Runs a campaign with the configured distribution. Returns the exit code.
      *
      * @param classPath the jars and folders of the user's scenario
      */
-    public int run(List<Path> classPath, Consumer<String> notes, ToIntFunction<Distribution> campaign) {
-        check();
+    public int run(
+            SettingValues values, List<Path> classPath, Consumer<String> notes, ToIntFunction<Distribution> search) {
+        check(values);
         if (!hosts.isEmpty()) {
-            CampaignSettings settings = CommandSettings.of(command, classPath);
+            CampaignSettings settings = CommandSettings.of(command, values, classPath);
             try (SharedCampaign shared = JoinJar.load().join(hosts, address, settings, notes)) {
-                return campaign.applyAsInt(shared);
+                return search.applyAsInt(shared);
             }
-        } else if (!merged.isEmpty()) {
-            return campaign.applyAsInt(MergedParts.read(merged, CommandSettings.of(command, classPath), notes));
         }
-        return campaign.applyAsInt(isPart() ? Part.parse(share) : Distribution.NONE);
+        return search.applyAsInt(merged.isEmpty() ? Distribution.NONE
+                : new MergedSearch(MergedResults.read(merged), CommandSettings.of(command, values, classPath), notes));
     }
 
-    private void check() {
-        boolean seedGiven = command.findOption("--seed").getValue() != null;
-        if (!hosts.isEmpty() && share != null) {
-            throw new UsageException("--join and --share cannot be combined; leave one out");
-        } else if ((!hosts.isEmpty() || share != null) && !seedGiven) {
-            throw new UsageException((share == null ? "--join" : "--share")
-                    + " needs --seed, so that all processes run the same campaign; add --seed N");
+    private void check(SettingValues values) {
+        boolean shard = values.has(Settings.SHARD);
+        String option = shard ? "--shard" : "--join";
+        if (shard && !hosts.isEmpty()) {
+            throw new UsageException("--join and --shard cannot be combined; leave one out");
+        } else if (shard || !hosts.isEmpty()) {
+            if (!values.has(Settings.SEED)) {
+                throw new UsageException(
+                        option + " needs --seed, so that all processes run the same search; add --seed N");
+            } else if (values.get(Settings.WRITE_ACCEPTED)) {
+                throw new UsageException(option + " and --write-accepted cannot be combined; leave one out");
+            }
         }
     }
 
-    /** Returns true if this process runs one part of the campaign ({@code --share}). */
-    public boolean isPart() {
-        return share != null;
-    }
-
-    /** Saves the result of this part. Returns a note for the user. */
-    public String savePart(FuzzResult result, List<Path> classPath, RunFiles files) {
-        Share part = Share.parse(share);
-        PartFile file = new PartFile(part, CommandSettings.arguments(command), CommandSettings.of(command, classPath),
-                result.finds().stream().map(find -> find.find().execution()).toList(), result.search().tally());
-        return "the result of part " + part.number() + " of " + part.of() + " is in "
-                + file.saveIn(files) + "; when all parts have ended, run 'merge' with their folders";
+    /** Saves the result of this shard. Returns a note for the user. */
+    public String saveShard(FuzzResult result, SettingValues values, List<Path> classPath, RunFiles files) {
+        Shard shard = values.get(Settings.SHARD);
+        ShardResult.Search search = new ShardResult.Search(CommandSettings.arguments(command),
+                CommandSettings.of(command, values, classPath).values(), result.search().tally());
+        Path file = files.saveRelative(shard.fileName(), new ShardResult(0, shard, result.verdicts(), search)::json);
+        return "the result of shard " + shard + " is in " + file
+                + "; when all shards have ended, run 'merge' with their directories";
     }
 }

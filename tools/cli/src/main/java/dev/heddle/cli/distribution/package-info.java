@@ -1,2 +1,2 @@
-/** One campaign on several machines: {@code --join}, {@code --share} and {@code merge}. */
+/** One campaign on several machines: {@code --join}, {@code --shard} and {@code merge}. */
 package dev.heddle.cli.distribution;

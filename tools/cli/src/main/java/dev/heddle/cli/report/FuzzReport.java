@@ -151,11 +151,11 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         SortedMap<String, Long> counts = tally().extent().causes();
         if (!result.options().keepGoing() && !result.finds().isEmpty()) {
             return result.finds().stream().map(find -> find.find().cause())
-                    .filter(cause -> !cause.isEmpty() && !result.plan().accepted().isEmpty())
-                    .map(cause -> "its cause is not among the accepted ones: " + cause).toList();
+                    .filter(cause -> !cause.isEmpty() && !result.plan().listed().isEmpty())
+                    .map(cause -> "its signature is not among the accepted ones: " + cause).toList();
         }
         List<String> lines = new ArrayList<>(
-                counts.isEmpty() ? List.of() : List.of("executions  cause (a line for --accept)"));
+                counts.isEmpty() ? List.of() : List.of("executions  failure signature"));
         counts.keySet().stream()
                 .sorted(Comparator.comparing((String cause) -> fate(cause).isEmpty())
                         .thenComparing(counts::get, Comparator.reverseOrder()))
@@ -170,7 +170,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
 
     /** Returns a note that a cause is accepted, or has a saved find. Otherwise returns an empty text. */
     private String fate(String cause) {
-        return result.plan().accepted().contains(cause) ? "  (accepted)" : result.finds().stream()
+        return result.plan().accepts(cause) ? "  (accepted)" : result.finds().stream()
                 .filter(find -> find.find().cause().equals(cause) && find.shortest() != null)
                 .map(find -> "  (" + find.shortest().getFileName() + ")").findFirst().orElse("");
     }

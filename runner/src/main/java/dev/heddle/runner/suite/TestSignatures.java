@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.fuzz.FailureSignature;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.suite.TestFailure;
@@ -10,41 +11,40 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The names that tell the failures of a test apart, such as {@code AssertionError at CartTest.pays+4}. A name has the
- * exception's class, the line that threw, and the lines of the test's class that led there. Lines count from the first
- * line of their method, so that edits elsewhere do not change the name. Thread-safe.
+ * The signatures of tests' failures, such as {@code AssertionError at CartTest.pays+4}. Their locations are the line
+ * that threw, and the lines of the test's class that led there. Lines count from the first line of their method, so
+ * that edits elsewhere do not change a signature. Thread-safe.
  */
-final class FailureSignatures {
+final class TestSignatures {
     private final TestClasses classes;
     private final Map<StackTraceElement, String> locations = new ConcurrentHashMap<>();
 
-    FailureSignatures(TestClasses classes) {
+    TestSignatures(TestClasses classes) {
         this.classes = classes;
     }
 
     /** Returns the signature of a test that has failed in a trial. */
-    String of(Trial trial, String test) {
+    FailureSignature of(Trial trial, String test) {
         TestFailure failure = trial.failures().get(test);
         if (trial.excess(test) != null || failure.place().isEmpty()) {
             // A watchdog stops a test at an arbitrary line.
-            return failure.type();
+            return new FailureSignature(failure.type(), List.of(), List.of(), List.of());
         }
         Throwable thrown = trial.progress().result(test).thrown();
         if (thrown instanceof DataRace.DataRaceError error) {
-            return failure.type() + " on " + error.race().id();
+            return new FailureSignature(failure.type(), List.of(), List.of(error.race().id()), List.of());
         }
         String testClass = trial.order().selection().className() + "$";
-        List<StackTraceElement> frames = CauseChain.distinct(thrown).stream()
+        List<String> lines = CauseChain.distinct(thrown).stream()
                 .flatMap(cause -> Stream.of(cause.getStackTrace()))
                 .filter(frame -> failure.isAt(frame) || (frame.getClassName() + "$").startsWith(testClass))
-                .filter(frame -> frame.getLineNumber() > 0).toList();
-        return failure.type() + " at " + (frames.isEmpty() ? failure.place() : frames.stream()
-                .map(frame -> locations.computeIfAbsent(frame, this::location)).distinct()
-                .collect(Collectors.joining(", ")));
+                .filter(frame -> frame.getLineNumber() > 0)
+                .map(frame -> locations.computeIfAbsent(frame, this::location)).distinct().toList();
+        return new FailureSignature(
+                failure.type(), lines.isEmpty() ? List.of(failure.place()) : lines, List.of(), List.of());
     }
 
     private String location(StackTraceElement frame) {

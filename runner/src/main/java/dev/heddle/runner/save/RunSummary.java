@@ -1,13 +1,14 @@
-package dev.heddle.runner.suite;
+package dev.heddle.runner.save;
 
 import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.junit.Markdown;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Status;
-import dev.heddle.report.page.SuitePage;
-import dev.heddle.runner.save.RunFiles;
-import dev.heddle.runner.suite.TestVerdict.Kind;
+import dev.heddle.report.page.Section;
+import dev.heddle.report.page.SummaryPage;
+import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.File;
 import java.io.IOException;
@@ -20,13 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The results of a whole suite: in words, as an exit code, as a page, in Markdown, and in JUnit's XML.
+ * The results of a whole run: in words, as an exit code, as a page, in Markdown, and in JUnit's XML.
  *
  * @param out the folder for the page and the Markdown
  */
-public record SuiteReports(List<TestVerdict> verdicts, Path out) {
+public record RunSummary(List<TestVerdict> verdicts, Path out) {
     /** The file name of the summary page. */
-    static final String SUMMARY = "index.html";
+    public static final String SUMMARY = "index.html";
     private static final String MARKDOWN = "summary.md";
 
     /** The number of tests that the Markdown explains. The comment of a pull request has a limited size. */
@@ -105,18 +106,23 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
         return verdicts.stream().filter(verdict -> verdict.outcome() == outcome).count();
     }
 
-    /** Writes the page that ranks the failures by their frequency, and returns its file. */
+    /** Writes the page about existing tests, and returns its file. */
     public Path writePage(Verdict ofRun) throws IOException {
-        List<SuitePage.Result> results = verdicts.stream()
+        String page = page(new SummaryPage.Heading("existing tests", summary(), ofRun.passed()), List.of());
+        return WholeFile.write(Files.createDirectories(out).resolve(SUMMARY), page);
+    }
+
+    /** Returns the page that ranks the failures by their frequency. */
+    public String page(SummaryPage.Heading heading, List<Section> sections) {
+        List<SummaryPage.Result> results = verdicts.stream()
                 .sorted(Comparator.comparing(TestVerdict::outcome).thenComparingDouble(
                         verdict -> -(double) verdict.executions().failed() / Math.max(1, verdict.executions().count())))
                 .map(this::result).toList();
-        SuitePage page = new SuitePage(summary(), ofRun.passed(), results);
-        return WholeFile.write(Files.createDirectories(out).resolve(SUMMARY), page.html());
+        return new SummaryPage(heading, results, sections).html();
     }
 
-    private SuitePage.Result result(TestVerdict verdict) {
-        return new SuitePage.Result(verdict.outcome().id(), verdict.name(),
+    private SummaryPage.Result result(TestVerdict verdict) {
+        return new SummaryPage.Result(verdict.outcome().id(), verdict.name(),
                 verdict.files() == null ? null : link(verdict.files().page()), verdict.message(),
                 verdict.reason().cause(), verdict.details());
     }
@@ -128,10 +134,10 @@ public record SuiteReports(List<TestVerdict> verdicts, Path out) {
                         .replace(File.separatorChar, '/');
     }
 
-    /** Writes the XML file of one class. An accepted or known flaky test appears as skipped, with the reason. */
+    /** Writes the XML file of one class. An accepted test appears as skipped, with the reason. */
     public static void writeXml(List<TestVerdict> ofClass, Path folder) throws IOException {
         if (!ofClass.isEmpty()) {
-            new TestReport(ofClass.get(0).className(), ofClass.stream().map(SuiteReports::testCase).toList())
+            new TestReport(ofClass.get(0).className(), ofClass.stream().map(RunSummary::testCase).toList())
                     .writeXml(folder);
         }
     }

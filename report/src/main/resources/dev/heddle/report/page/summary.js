@@ -1,6 +1,6 @@
-// The filter of a suite's page.
+// The filter of the summary page.
 
-/** Shows the tests that have a checked outcome and contain every word of the filter. */
+/** Shows the results that have a checked outcome and contain every word of the filter. */
 function filter() {
   const words = document.getElementById("filter").value.toLowerCase().split(/\s+/);
   const outcomes = [...document.querySelectorAll(":checked")].map(box => box.value);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The campaign page and the pages of its finds are consistent and link to each other. */
-class CampaignFileTest {
+class ScenarioSummaryTest {
     /** The output folder of a campaign shared by several tests. */
     private static Path campaign;
 
@@ -46,7 +46,7 @@ class CampaignFileTest {
 
     @Test
     void everyScheduleOfTheRunCanBeOpened() throws IOException {
-        String html = Files.readString(campaign.resolve("campaign.html"));
+        String html = Files.readString(campaign.resolve("index.html"));
         List<String> schedules;
         try (Stream<Path> files = Files.list(campaign)) {
             schedules = files.map(file -> file.getFileName().toString()).filter(f -> f.endsWith(".schedule")).toList();
@@ -56,7 +56,7 @@ class CampaignFileTest {
         for (String name : schedules) {
             assertTrue(html.contains(", <a href=\"" + name + "\"><code>" + name + "</code></a>"), name);
         }
-        assertTrue(html.contains("<br>other violation, "), html);
+        assertTrue(html.contains("<li>other violation, "), html);
     }
 
     @Test
@@ -80,15 +80,15 @@ class CampaignFileTest {
 
     @Test
     void cardAndPageAgreeAndLinkToEachOther() throws IOException {
-        String html = Files.readString(campaign.resolve("campaign.html"));
+        String html = Files.readString(campaign.resolve("index.html"));
         for (String name : List.of("report.html", "found-2.html")) {
             Map<?, ?> page = data(campaign.resolve(name));
             Map<?, ?> first = (Map<?, ?>) ((Map<?, ?>) ((List<?>) page.get("executions")).get(0)).get("execution");
             Map<?, ?> violation = (Map<?, ?>) first.get("violation");
-            String card = "<h2><a href=\"" + name + "\">" + violation.get("invariant") + "</a></h2><p>"
-                    + violation.get("detail") + "</p>";
+            String card = "<b><a href=\"" + name + "\">toy#" + violation.get("invariant") + "</a></b> "
+                    + violation.get("detail") + " <details>";
             assertTrue(html.contains(card), card + " is not in " + html);
-            assertEquals("campaign.html", page.get("campaign"));
+            assertEquals("index.html", page.get("campaign"));
         }
     }
 
@@ -101,10 +101,17 @@ class CampaignFileTest {
     @Test
     void showsWhyTheCampaignEnded() throws IOException {
         Path run = run(out, "toy-blocking-1", "--bug", ToyTargets.BLOCKING, "--keep-going", "--executions", "50");
-        String html = Files.readString(run.resolve("campaign.html"));
-        assertTrue(html.contains("<h2>uncontrolled behaviour</h2><p>"), html);
+        String html = Files.readString(run.resolve("index.html"));
+        assertTrue(html.contains("rejected</span> <b>toy</b>"), html);
         assertTrue(html.contains("waited for a lock"), html);
         assertTrue(html.contains("<a href=\"found.schedule\">"), html);
         assertFalse(html.contains("No violation"), html);
+    }
+
+    @Test
+    void theHeadlineCountsTheFailures() throws IOException {
+        assertTrue(Files.readString(campaign.resolve("index.html")).contains("<h1>2 kinds of failure</h1>"));
+        Path passed = run(out, "toy-none-1", "--executions", "5");
+        assertTrue(Files.readString(passed.resolve("index.html")).contains("<h1>No violation</h1>"));
     }
 }

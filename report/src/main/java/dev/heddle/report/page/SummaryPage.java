@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The results of a suite of tests as one HTML file, which can be filtered by text and by outcome. */
-public record SuitePage(String headline, boolean passed, List<Result> results) {
+/** The summary of a run as one HTML file: its results, which can be filtered, and sections about its coverage. */
+public record SummaryPage(Heading heading, List<Result> results, List<Section> sections) {
+    /** @param subject the target in a few words */
+    public record Heading(String subject, String headline, boolean passed) {}
+
     /**
-     * The result of one test.
+     * The result of one test, or one failure of a scenario.
      *
      * @param link its report relative to this page, or null
      * @param message the words after its name, such as {@code fails in 8 of 30 orders}
@@ -28,15 +31,17 @@ public record SuitePage(String headline, boolean passed, List<Result> results) {
     /** Returns the whole file. */
     public String html() {
         String style = Document.resource("page.css");
-        String script = Document.resource("suite.js");
-        return Document.filled("suite.html", Map.of(
+        String script = Document.resource("summary.js");
+        return Document.filled("summary.html", Map.of(
                 "@policy@", Document.policy(script, style),
                 "@style@", style,
-                "@passed@", passed ? "passed" : "",
-                "@headline@", escaped(headline),
+                "@passed@", heading.passed ? "passed" : "",
+                "@subject@", escaped(heading.subject),
+                "@headline@", escaped(heading.headline),
                 "@outcomes@", results.stream().map(Result::outcome).distinct().map(this::checkbox)
                         .collect(Collectors.joining("\n")),
                 "@results@", results.stream().map(Result::html).collect(Collectors.joining("\n")),
+                "@sections@", sections.stream().map(Section::html).collect(Collectors.joining("\n")),
                 "@script@", script));
     }
 

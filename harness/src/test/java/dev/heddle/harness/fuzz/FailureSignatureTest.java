@@ -5,28 +5,34 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class FindCausesTest {
-    private static final Violation OVERDRAWN = Violation.of("covered", List.of("n1"), "n1 has balance=-3, log=[a, b]");
+class FailureSignatureTest {
+    private static final Violation OVERDRAWN = overdrawn("%s has %s", "n1", "balance=-3, log=[a, b]");
+
+    private static Violation overdrawn(String words, String node, String state) {
+        return Violation.of("covered", List.of(node), Clause.of(words, node, state));
+    }
 
     private static String cause(Violation violation, String step, String... events) {
-        return FindCauses.of(violation, step, new Schedule(
-                Header.of("bank", 3, 1), Stream.of(events).map(Faults.VOCABULARY::parse).toList()));
+        return FailureSignature.of(violation, step, new Schedule(
+                Header.of("bank", 3, 1), Stream.of(events).map(Faults.VOCABULARY::parse).toList())).toString();
     }
 
     private static Violation thrown(String message) {
-        return new Violation("no-uncaught-exception", List.of("n1"), "Oops@Bank.pay", "n1 threw Oops: " + message);
+        return new Violation("no-uncaught-exception", List.of("n1"), "Oops@Bank.pay", "n1 threw Oops: " + message)
+                .showing(message);
     }
 
     @Test
     void valuesAndNodesDoNotMatter() {
-        Violation other = Violation.of("covered", List.of("n2"), "n2 has balance=-70, log=[[c], d]");
-        assertEquals("covered: n# has balance=#, log=#; on Withdraw; after crash, pause",
+        Violation other = overdrawn("%s has %s", "n2", "balance=-70, log=[[c], d]");
+        assertEquals("covered at Withdraw on n#, balance=#, log=# after crash, pause",
                 cause(other, "Withdraw", "at 1s pause n2 3s", "at 5s crash n3", "at 6s recover n3", "at 9s end"));
         assertEquals(cause(OVERDRAWN, "Withdraw"), cause(other, "Withdraw"));
     }
@@ -47,9 +53,20 @@ class FindCausesTest {
     @Test
     void faultsWithinADeliveryCountAndPlainDeliveriesDoNot() {
         String delivery = "deliver n2 -> n1 Pay #1";
-        String start = "covered: n# has balance=#, log=#; ";
-        assertEquals(start + "after crash, throw", cause(OVERDRAWN, "",
+        String start = "covered on n#, balance=#, log=#";
+        assertEquals(start + " after crash, throw", cause(OVERDRAWN, "",
                 "at 1s crash n1 during " + delivery + " after write 1", "at 2s throw n1 during " + delivery));
-        assertEquals(start + "without faults", cause(OVERDRAWN, "", "boot n1", delivery, "fire n1 Tick #1"));
+        assertEquals(start, cause(OVERDRAWN, "", "boot n1", delivery, "fire n1 Tick #1"));
+    }
+
+    @Test
+    void theWordingOfAViolationDoesNotMatter() {
+        Violation reworded = overdrawn("the state of %s is %s", "n1", "balance=-3, log=[a, b]");
+        assertEquals(cause(OVERDRAWN, "Withdraw"), cause(reworded, "Withdraw"));
+    }
+
+    @Test
+    void aSignatureIsOneLine() {
+        assertEquals("no-uncaught-exception Oops@Bank.pay on two lines", cause(thrown("two\n  lines"), "Pay"));
     }
 }

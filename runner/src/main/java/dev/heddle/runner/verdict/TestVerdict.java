@@ -1,6 +1,5 @@
-package dev.heddle.runner.suite;
+package dev.heddle.runner.verdict;
 
-import dev.heddle.runner.verdict.TestStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +9,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The result of one test in all its executions.
+ * The result of one test, or of a scenario, in all its executions.
  *
+ * @param className the test's class, or the scenario's name
+ * @param test the test's name, or the property that a scenario has violated; empty for a scenario as a whole
  * @param files the saved failure, or null
  */
 public record TestVerdict(
@@ -29,8 +30,9 @@ public record TestVerdict(
      * @param followsFixture true if the outcome only follows from that of the class's fixture
      */
     public record Reason(String message, List<String> details, String cause, boolean followsFixture) {
-        static final Reason FIXTURE_FAILED = new Reason("did not run, because its fixture failed", List.of(), "", true);
-        static final Reason FIXTURE_REJECTED =
+        public static final Reason FIXTURE_FAILED =
+                new Reason("did not run, because its fixture failed", List.of(), "", true);
+        public static final Reason FIXTURE_REJECTED =
                 new Reason("needs a fixture that cannot be controlled", List.of(), "", true);
 
         public Reason {
@@ -38,11 +40,11 @@ public record TestVerdict(
         }
 
         /** Creates a reason whose first detail is its cause. */
-        Reason(String message, List<String> details) {
+        public Reason(String message, List<String> details) {
             this(message, details, details.isEmpty() ? "" : details.get(0), false);
         }
 
-        Reason adding(List<String> lines) {
+        public Reason adding(List<String> lines) {
             List<String> all = Stream.concat(details.stream(), lines.stream()).toList();
             return new Reason(message, all, details.isEmpty() ? lines.get(0) : cause, followsFixture);
         }
@@ -58,16 +60,16 @@ public record TestVerdict(
         REJECTED,
         /** The test needs something that Heddle cannot simulate, and the user accepts that. */
         ACCEPTED,
-        /** The test is flaky, and {@link KnownFlaky} lists its failures. */
+        /** The test has failed only in accepted ways. */
         KNOWN,
-        /** The test has passed, although {@link KnownFlaky} lists it with an order in which it used to fail. */
+        /** The test has passed, although it is listed with a schedule in which it used to fail. */
         FIXED,
         PASSED,
         SKIPPED;
 
         /** Returns the name in reports. */
         public String id() {
-            return this == KNOWN ? "known flaky" : this == ACCEPTED ? "accepted as unsupported"
+            return this == KNOWN ? "known to fail" : this == ACCEPTED ? "accepted as unsupported"
                     : name().toLowerCase(Locale.ROOT);
         }
 
@@ -92,19 +94,19 @@ public record TestVerdict(
      * @param firstFailed the number of the first that failed, from 0; null if none did
      * @param seconds the test's share of the real time that its class took
      * @param neglected true if the test is concurrent, but the time budget has left it only the fixed order
-     * @param signatures the {@linkplain FailureSignatures signatures} of its failures
+     * @param signatures the signatures of its failures
      */
     public record Executions(
-            int count, int failed, Integer firstFailed, double seconds, boolean neglected, Set<String> signatures) {
+            int count, int failed, Long firstFailed, double seconds, boolean neglected, Set<String> signatures) {
         /** The executions of a test that has not run. */
-        static final Executions NONE = new Executions(0, 0, null, 0, false);
+        public static final Executions NONE = new Executions(0, 0, null, 0, false);
 
         public Executions {
             signatures = Set.copyOf(signatures);
         }
 
         /** Creates executions without signatures. */
-        public Executions(int count, int failed, Integer firstFailed, double seconds, boolean neglected) {
+        public Executions(int count, int failed, Long firstFailed, double seconds, boolean neglected) {
             this(count, failed, firstFailed, seconds, neglected, Set.of());
         }
     }
@@ -147,7 +149,7 @@ public record TestVerdict(
 
     /** Returns {@code CLASS#TEST}. */
     public String name() {
-        return className + "#" + test;
+        return test.isEmpty() ? className : className + "#" + test;
     }
 
     /** Returns true if the test is flaky or has failed. */
@@ -160,7 +162,7 @@ public record TestVerdict(
         return outcome.ignoringAcceptance() == Kind.PASSED;
     }
 
-    /** Returns the lines that a terminal shows: none for a test that has simply passed, one for a known flaky test. */
+    /** Returns the lines that a terminal shows: none for a test that has simply passed, one for an accepted failure. */
     public List<String> news() {
         return message().isEmpty() && details().isEmpty() || reason.followsFixture ? List.of()
                 : outcome == Kind.KNOWN ? List.of(headline()) : lines();
@@ -172,7 +174,7 @@ public record TestVerdict(
     }
 
     /** Returns the details, followed by the command that replays the failure. */
-    List<String> detailsAndReplay() {
+    public List<String> detailsAndReplay() {
         List<String> lines = new ArrayList<>(details());
         if (files != null && files.schedule != null) {
             lines.add("replay it with: " + files.replay);
@@ -195,7 +197,7 @@ public record TestVerdict(
     }
 
     /** Returns this verdict with another outcome, and another reason. */
-    TestVerdict with(Kind otherOutcome, Reason otherReason) {
+    public TestVerdict with(Kind otherOutcome, Reason otherReason) {
         return new TestVerdict(className, test, otherOutcome, executions, otherReason, files);
     }
 }

@@ -1,11 +1,13 @@
-package dev.heddle.runner.suite;
+package dev.heddle.runner.save;
 
+import dev.heddle.harness.fuzz.FailureSignature;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,28 +22,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The flaky tests that a team knows of, whose listed failures do not fail its build. Their file has a line with the
- * name of each test, a line for each of its failures, and the indented schedule of an order in which the test fails.
+ * The failures that a team knows of, and that do not fail its build. Their file has a line with the name of each test
+ * or scenario, and a line for each of its failure signatures. A test also has an indented schedule in which it fails.
  *
- * @param entries the entries by the names of their tests
- * @param growing true if all failures of flaky tests count as known, because they are going to be listed
+ * @param entries the entries by the names of their tests and scenarios
+ * @param growing true if all violations and flaky tests are accepted, because they are going to be listed
  */
-public record KnownFlaky(Path file, SortedMap<String, Entry> entries, boolean growing) {
-    public static final KnownFlaky NONE = new KnownFlaky(null, Collections.emptySortedMap(), false);
+public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, boolean growing) {
+    public static final AcceptedFailures NONE = new AcceptedFailures(null, Collections.emptySortedMap(), false);
 
-    private static final String FILE_NAME = "known-flaky.txt";
+    /** The default name of the file, among the regression schedules. */
+    public static final String FILE_NAME = "accepted-failures.txt";
+
     private static final String INDENT = "    ";
     private static final String FAILURE = "  fails with ";
     private static final String HEADING = """
-            # Flaky tests that do not fail the build, each with its failures and an order in which it fails.
-            # Any other failure of such a test fails the build. In a location, +N counts from the method's first line.
-            # Heddle reports a test as fixed once that order and further ones pass.
+            # Tests and scenarios with the failures that do not fail the build. Any other failure still does.
+            # In a source location, +N counts from the method's first line.
+            # Heddle reports a test as fixed once its listed schedule and further ones pass.
             """;
 
     /**
-     * The entry of one test.
+     * The entry of one test or scenario.
      *
-     * @param failures the {@linkplain FailureSignatures signatures} of its failures
+     * @param failures the {@linkplain FailureSignature signatures} of its failures
      * @param order the text of its schedule; empty if it has none
      */
     public record Entry(Set<String> failures, String order) {
@@ -58,12 +62,11 @@ public record KnownFlaky(Path file, SortedMap<String, Entry> entries, boolean gr
     }
 
     /**
-     * Reads the file of a corpus, which need not exist.
+     * Reads a file, which need not exist.
      *
      * @throws UsageException if the file is unreadable
      */
-    public static KnownFlaky read(Path corpus, boolean growing) {
-        Path file = corpus.resolve(FILE_NAME);
+    public static AcceptedFailures read(Path file, boolean growing) {
         SortedMap<String, Entry> entries = new TreeMap<>();
         try {
             String name = null;
@@ -82,7 +85,7 @@ public record KnownFlaky(Path file, SortedMap<String, Entry> entries, boolean gr
         } catch (IOException e) {
             throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
         }
-        return new KnownFlaky(file, entries, growing);
+        return new AcceptedFailures(file, entries, growing);
     }
 
     private static String key(String name) {
@@ -90,21 +93,21 @@ public record KnownFlaky(Path file, SortedMap<String, Entry> entries, boolean gr
     }
 
     /** @param name {@code CLASS#TEST} */
-    boolean lists(String name) {
+    public boolean lists(String name) {
         return entries.containsKey(key(name));
     }
 
-    /** Returns true if the file lists a failure of a test. */
-    boolean lists(String name, String signature) {
-        return entries.getOrDefault(key(name), Entry.EMPTY).failures.contains(signature);
+    /** Returns the listed failure signatures of a test or a scenario. */
+    public Set<String> signatures(String name) {
+        return entries.getOrDefault(key(name), Entry.EMPTY).failures;
     }
 
-    boolean hasOrder(String name) {
+    public boolean hasOrder(String name) {
         return !entries.getOrDefault(key(name), Entry.EMPTY).order.isBlank();
     }
 
     /** @throws UsageException if a schedule is malformed */
-    List<Schedule> schedules() {
+    public List<Schedule> schedules() {
         return entries.keySet().stream().filter(this::hasOrder)
                 .map(name -> ScheduleFile.parse(file + ", the order of " + name,
                         entries.get(name).order.strip() + "\n"))
@@ -112,13 +115,18 @@ public record KnownFlaky(Path file, SortedMap<String, Entry> entries, boolean gr
     }
 
     /**
-     * Adds the flaky tests of a run to the file, and removes those that are fixed. Keeps the tests that have not run.
+     * Adds the accepted failures of a run to the file, and removes the tests that are fixed. Keeps all other entries.
      *
+     * @param locked a directory of the build, whose lock keeps its other JVMs from updating the file at the same time
      * @return a line for the user
      */
-    public String update(List<TestVerdict> verdicts) {
+    public String update(List<TestVerdict> verdicts, Path locked) {
+        return DirectoryLock.during(locked, () -> update(verdicts));
+    }
+
+    private String update(List<TestVerdict> verdicts) {
         // Another JVM of the same build may have added its tests since this one has read the file.
-        SortedMap<String, Entry> updated = read(file.toAbsolutePath().getParent(), false).entries;
+        SortedMap<String, Entry> updated = read(file, false).entries;
         try {
             for (TestVerdict verdict : verdicts) {
                 if (verdict.outcome() == TestVerdict.Kind.FIXED) {
@@ -132,13 +140,14 @@ public record KnownFlaky(Path file, SortedMap<String, Entry> entries, boolean gr
                 }
             }
             if (updated.isEmpty() && !Files.exists(file)) {
-                return "no flaky test was found, so " + file + " was not written";
+                return "there is no failure to accept, so " + file + " was not written";
             }
             StringBuilder text = new StringBuilder(HEADING);
             updated.forEach((name, entry) -> text.append("\n").append(name).append("\n").append(entry.text()));
             Files.createDirectories(file.toAbsolutePath().getParent());
             WholeFile.write(file, text.toString());
-            return file + " lists " + Quantity.of(updated.size(), "flaky test") + " now; commit it";
+            long count = updated.values().stream().mapToLong(entry -> entry.failures.size()).sum();
+            return file + " lists " + Quantity.of(count, "accepted failure") + " now; commit it";
         } catch (IOException e) {
             throw new UsageException("cannot write " + file + ": " + FileErrors.words(e), e);
         }

@@ -1,0 +1,69 @@
+package dev.heddle.harness.fuzz;
+
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Schedule;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The facts that tell the failures of a scenario or a test apart. Nothing that Heddle sees can prove that two failures
+ * show the same bug, so a signature has everything in which different bugs are likely to differ. It has none of
+ * Heddle's sentences, so that a list of accepted failures survives their rewording.
+ *
+ * @param kind the property, or the class of the exception
+ * @param locations the source locations, or the kind of step that broke the property
+ * @param values the application's names and values that show the failure
+ * @param faults the kinds of fault before the failure
+ */
+public record FailureSignature(String kind, List<String> locations, List<String> values, List<String> faults) {
+    /** The parts of a text that differ between executions of the same bug: quoted texts, contents, and numbers. */
+    private static final Pattern VALUE =
+            Pattern.compile("\"[^\"]*\"|\\[[^\\[\\]]*]|\\{[^{}]*}|-?[0-9][0-9a-f.,-]*(?<![.,])");
+
+    /**
+     * Returns the signature of a violation. The step and the faults count unless its kind has a source location.
+     *
+     * @param step the kind of message, timer or task that was handled last; empty if it does not matter
+     */
+    static FailureSignature of(Violation violation, String step, Schedule schedule) {
+        List<String> values = stableParts(violation.evidence().values());
+        return violation.kind().contains("@") && !violation.kind().endsWith(Violation.NOWHERE)
+                ? new FailureSignature(violation.shape(), List.of(), values, List.of())
+                : new FailureSignature(violation.shape(), stableParts(List.of(step)), values, faults(schedule));
+    }
+
+    /** Returns the signature as one line, such as {@code sold-once at Book on Seat, owner after crash}. */
+    @Override
+    public String toString() {
+        return (kind + list(" at ", locations) + list(" on ", values) + list(" after ", faults))
+                .replaceAll("\\s+", " ").strip();
+    }
+
+    private static String list(String prefix, List<String> items) {
+        return items.isEmpty() ? "" : prefix + String.join(", ", items);
+    }
+
+    private static List<String> stableParts(List<String> values) {
+        return values.stream().flatMap(value -> Stream.of(withoutValues(value).split("[,;] ")))
+                .filter(part -> part.chars().anyMatch(Character::isLetter)).distinct().toList();
+    }
+
+    private static String withoutValues(String text) {
+        String shorter = VALUE.matcher(text).replaceAll("#");
+        return shorter.equals(text) ? text.strip().replaceAll("#+", "#") : withoutValues(shorter);
+    }
+
+    /** Returns the kinds of fault in a schedule. */
+    static List<String> faults(Schedule schedule) {
+        return schedule.events().stream().filter(FailureSignature::isFault).map(At::plain)
+                .filter(event -> !event.isRepair()).map(Event::keyword).distinct().sorted().toList();
+    }
+
+    /** Returns true for a fault. A schedule lists a fault within a delivery only if that fault has happened. */
+    private static boolean isFault(Event event) {
+        return At.plain(event) instanceof Event.External && (!event.faultFree() || event.delivery() != null);
+    }
+}

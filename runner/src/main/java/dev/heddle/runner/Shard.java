@@ -1,0 +1,52 @@
+package dev.heddle.runner;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** One of several parts of a run, which different machines run. Shards are numbered from 1. */
+public record Shard(int number, int of) {
+    public static final Shard WHOLE = new Shard(1, 1);
+
+    public Shard {
+        if (number < 1 || number > of) {
+            throw new IllegalArgumentException("there is no shard " + number + " of " + of);
+        }
+    }
+
+    /** @throws UsageException if the text does not have the form K/N */
+    public static Shard parse(String text) {
+        String[] parts = text.split("/");
+        boolean valid = text.matches("[1-9][0-9]{0,5}/[1-9][0-9]{0,5}");
+        if (!valid || Integer.parseInt(parts[0]) > Integer.parseInt(parts[1])) {
+            throw new UsageException(
+                    "the shard '" + text + "' must be of the form K/N, from 1/N to N/N, as in 3/20");
+        }
+        return new Shard(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
+    }
+
+    /**
+     * Returns the names that belong to this shard: every N-th in sorted order. The first name decides where counting
+     * begins, so that the first shard does not get the only class of each small module.
+     */
+    public List<String> select(List<String> names) {
+        List<String> sorted = names.stream().sorted().toList();
+        int first = sorted.isEmpty() ? 0 : Math.floorMod(sorted.get(0).hashCode(), of);
+        return IntStream.range(0, sorted.size()).filter(i -> (first + i) % of == number - 1).mapToObj(sorted::get)
+                .toList();
+    }
+
+    /** Returns true if there are other shards. */
+    public boolean isShard() {
+        return of > 1;
+    }
+
+    /** Returns the name of the file with this shard's result. */
+    public String fileName() {
+        return "result-" + number + "-of-" + of + ".json";
+    }
+
+    @Override
+    public String toString() {
+        return number + "/" + of;
+    }
+}

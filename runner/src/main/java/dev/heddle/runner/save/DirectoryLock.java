@@ -1,0 +1,34 @@
+package dev.heddle.runner.save;
+
+import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.runner.UsageException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** The lock with which the JVMs of a build take turns in updating their common files. */
+public final class DirectoryLock {
+    public interface Change {
+        /** Changes files, and returns a line for the user. */
+        String make() throws IOException;
+    }
+
+    private DirectoryLock() {}
+
+    /** Makes a change while no other thread or process holds the directory's lock, and returns its line. */
+    public static String during(Path path, Change change) {
+        // A JVM can lock a file only once. The monitor is of the JDK, because sbt loads Heddle for each project.
+        synchronized (FileLock.class) {
+            try (FileChannel lock = FileChannel.open(Files.createDirectories(path).resolve(".lock"),
+                    StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                lock.lock();
+                return change.make();
+            } catch (IOException e) {
+                throw new UsageException("cannot write to " + path + ": " + FileErrors.words(e), e);
+            }
+        }
+    }
+}
