@@ -1,7 +1,6 @@
 package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.CampaignResult.Ending;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.strategy.Outcome;
 import java.util.Comparator;
@@ -36,7 +35,6 @@ public final class Campaign {
     private final Function<Thread, ThreadSample> sampler;
     private Predicate<String> accepted = signature -> false;
     private long startNanos;
-    private volatile boolean hung;
 
     /**
      * Creates a campaign that runs all its executions in this process.
@@ -75,7 +73,7 @@ public final class Campaign {
     public CampaignResult run(Runnable tick) {
         startNanos = WallClock.nanos();
         pool.run(options.jobs(), this::work, tick);
-        return result();
+        return new CampaignResult(finds(), tally());
     }
 
     private void work() {
@@ -93,7 +91,6 @@ public final class Campaign {
             if (!e.behavior().hangs()) {
                 throw e;
             }
-            hung = true;
             Find find = worker.hung(e.behavior(), upcoming.get());
             if (worker.hasBegun()) {
                 found(find);
@@ -156,18 +153,5 @@ public final class Campaign {
     /** Returns true if a find ends the campaign even with keep-going. */
     private static boolean ends(Find find) {
         return !(find.outcome() instanceof Outcome.Violated);
-    }
-
-    private CampaignResult result() {
-        List<Find> distinct = finds();
-        Ending ending;
-        if (hung) {
-            ending = Ending.HUNG;
-        } else if (!distinct.isEmpty()) {
-            ending = Ending.FOUND;
-        } else {
-            ending = pool.isStopped() ? Ending.STOPPED : Ending.BUDGET;
-        }
-        return new CampaignResult(ending, distinct, tally());
     }
 }

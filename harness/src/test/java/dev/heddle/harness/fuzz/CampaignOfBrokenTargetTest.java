@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.fuzz.CampaignResult.Ending;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Target;
@@ -89,12 +88,12 @@ class CampaignOfBrokenTargetTest {
                 cpu.addAndGet(LIMIT_NANOS);
             }
         });
-        assertEquals(Ending.HUNG, result.ending());
         Find find = result.finds().get(0);
         assertEquals(0, find.execution());
         assertEquals(2, find.schedule().events().size(), "it ends with the event that hangs");
         UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Rejected.class, find.outcome()).uncontrolled();
         assertTrue(Stream.of(uncontrolled.culprit().getStackTrace()).anyMatch(f -> f.getMethodName().equals("await")));
+        assertTrue(uncontrolled.hangs());
         assertTrue(hanging.get().isAlive());
         assertTrue(hanging.get().isDaemon());
         release.countDown();
@@ -128,7 +127,6 @@ class CampaignOfBrokenTargetTest {
             }
         });
         assertInstanceOf(Outcome.Violated.class, result.finds().get(0).outcome());
-        assertEquals(Ending.HUNG, result.ending());
         assertEquals(List.of(0L), result.finds().stream().map(Find::execution).toList());
         release.countDown();
         hanging.get().join();
@@ -150,7 +148,6 @@ class CampaignOfBrokenTargetTest {
                 cpu.addAndGet(3 * LIMIT_NANOS);
             }
         });
-        assertEquals(Ending.HUNG, result.ending());
         Find find = result.finds().get(0);
         assertEquals(0, find.schedule().events().size());
         UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Rejected.class, find.outcome()).uncontrolled();

@@ -5,7 +5,6 @@ import static dev.heddle.harness.fuzz.CampaignSetup.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.fuzz.CampaignResult.Ending;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Replayer;
@@ -29,7 +28,6 @@ class CampaignTest {
     void anyNumberOfJobsFindsTheSameBytes(long seed) {
         CampaignSetup setup = CampaignSetup.of(Bug.VOTES_TWICE, 5000).seed(seed);
         CampaignResult one = setup.run();
-        assertEquals(Ending.FOUND, one.ending());
         assertEquals(1, one.finds().size());
         assertEquals(bytes(one), bytes(setup.jobs(2).run()));
         assertEquals(bytes(one), bytes(setup.jobs(4).run()));
@@ -108,7 +106,6 @@ class CampaignTest {
     @Test
     void withoutABugThereIsNothingToFind() {
         CampaignResult result = CampaignSetup.of(Bug.NONE, 300).jobs(2).run();
-        assertEquals(Ending.BUDGET, result.ending());
         assertEquals(List.of(), result.finds());
         assertEquals(300, result.tally().executions());
         assertTrue(result.tally().deliveries() > 300);
@@ -121,14 +118,14 @@ class CampaignTest {
         LocalQueue queue = new LocalQueue(new LocalQueue.Range(0, 1, Long.MAX_VALUE), options.timeNanos(), now::get);
         Campaign campaign = new Campaign(() -> ToyTarget.of(3, Bug.NONE), options, queue);
         CampaignResult result = campaign.run(() -> now.addAndGet(60));
-        assertEquals(Ending.BUDGET, result.ending());
+        assertEquals(List.of(), result.finds());
         assertTrue(now.get() > 100);
     }
 
     @Test
     void stopEndsTheCampaign() {
         Campaign campaign = CampaignSetup.of(Bug.NONE, Long.MAX_VALUE).jobs(2).campaign();
-        assertEquals(Ending.STOPPED, campaign.run(campaign::stop).ending());
+        assertEquals(List.of(), campaign.run(campaign::stop).finds());
     }
 
     @Test
@@ -136,7 +133,6 @@ class CampaignTest {
         Campaign campaign = CampaignSetup.of(Bug.NONE, Long.MAX_VALUE).campaign();
         campaign.stop();
         CampaignResult result = campaign.run(NO_TICK);
-        assertEquals(Ending.STOPPED, result.ending());
         assertEquals(0, result.tally().executions());
     }
 

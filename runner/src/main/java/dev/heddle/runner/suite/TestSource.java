@@ -6,7 +6,6 @@ import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.runner.FactoryPool;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
@@ -20,7 +19,7 @@ public final class TestSource implements TargetSource {
     private final TestSelection subject;
     private final List<Path> classPath;
     private final List<TestLoader> loaders = new CopyOnWriteArrayList<>();
-    private final FactoryPool factories;
+    private final TargetFactory factory;
 
     /** @param target a name for which {@link #names} is true */
     public TestSource(String target, List<Path> classPath) {
@@ -29,7 +28,7 @@ public final class TestSource implements TargetSource {
         if (subject.tests().isEmpty()) {
             throw new UsageException("the target '" + target + "' names no test; write test:CLASS#TEST");
         }
-        factories = new FactoryPool(this::load);
+        factory = forWorker();
     }
 
     /** Returns true if the name of a target stands for a test. */
@@ -39,15 +38,12 @@ public final class TestSource implements TargetSource {
 
     @Override
     public TargetFactory factory() {
-        return factories.idle();
+        return factory;
     }
 
+    /** Loads the classes again, because mocking libraries change the loaded classes. */
     @Override
     public TargetFactory forWorker() {
-        return factories.forWorker();
-    }
-
-    private TargetFactory load() {
         TestLoader loader = new TestLoader(TestClasses.on(classPath));
         loaders.add(loader);
         return new TargetFactory() {

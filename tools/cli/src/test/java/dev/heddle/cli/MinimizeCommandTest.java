@@ -121,8 +121,7 @@ class MinimizeCommandTest {
                 () -> assertEquals(4L, minimized.get("deliveries")),
                 () -> assertEquals(3L, minimized.get("externals")),
                 () -> assertEquals("done", minimized.get("ending")),
-                () -> assertEquals(true, minimized.get("verified")),
-                () -> assertFalse(((List<?>) minimized.get("passes")).isEmpty()));
+                () -> assertEquals(true, minimized.get("verified")));
     }
 
     @Test

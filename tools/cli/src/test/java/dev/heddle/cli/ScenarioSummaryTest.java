@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,14 +67,9 @@ class ScenarioSummaryTest {
         for (Object find : (List<?>) summary.get("violations")) {
             String own = (String) ((Map<?, ?>) find).get("invariant");
             Map<?, ?> minimized = (Map<?, ?>) ((Map<?, ?>) find).get("minimized");
-            List<Object> schedules = new ArrayList<>();
-            for (Object other : (List<?>) minimized.get("otherViolations")) {
-                schedules.add(((Map<?, ?>) other).get("schedule"));
-                String line = "violation: " + ((Map<?, ?>) other).get("invariant");
-                assertTrue(Files.readString(Path.of((String) ((Map<?, ?>) other).get("schedule"))).contains(line));
-                met.add(own + ", then " + ((Map<?, ?>) other).get("invariant"));
+            for (Object other : (List<?>) minimized.get("others")) {
+                met.add(own + ", then " + ScheduleFile.read((String) other).schedule().header().violation());
             }
-            assertEquals(minimized.get("others"), schedules);
         }
         assertTrue(met.contains("sane, then fair-share"), met::toString);
     }

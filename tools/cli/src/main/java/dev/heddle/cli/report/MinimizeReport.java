@@ -3,7 +3,6 @@ package dev.heddle.cli.report;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized;
-import dev.heddle.minimizer.Stage;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.minimize.MinimizedFind;
 import dev.heddle.runner.minimize.MinimizedFind.Other;
@@ -47,27 +46,7 @@ public record MinimizeReport(MinimizedFind result) {
                 .put("schedule", result.schedule())
                 .put("verified", result.verification().confirmed())
                 .put("ending", ending())
-                .put("passes", stages().stream().map(MinimizeReport::json).toList())
-                .put("others", result.others().stream().map(Other::file).filter(Objects::nonNull).toList())
-                .put("otherViolations", result.others().stream().map(MinimizeReport::json).toList());
-    }
-
-    private static Json json(Other other) {
-        return JsonParts.violation(other.execution().violation())
-                .put("deliveries", other.execution().schedule().deliveries())
-                .put("externals", other.execution().schedule().externals())
-                .put("schedule", other.file());
-    }
-
-    private static Json json(Stage stage) {
-        return new Json()
-                .put("pass", stage.pass())
-                .put("deliveriesBefore", stage.before().deliveries())
-                .put("externalsBefore", stage.before().externals())
-                .put("deliveries", stage.after().deliveries())
-                .put("externals", stage.after().externals())
-                .put("replays", stage.replays())
-                .put("seconds", Json.rounded(stage.nanos() / 1e9));
+                .put("others", result.others().stream().map(Other::file).filter(Objects::nonNull).toList());
     }
 
     private String ending() {
@@ -122,24 +101,5 @@ public record MinimizeReport(MinimizedFind result) {
                 Boolean.TRUE.equals(result.verification().confirmed())
                         ? ", repeats in a fresh JVM"
                         : "");
-    }
-
-    /** Returns the passes. Merges a stage into the previous one if it repeats that pass or gains nothing. */
-    private List<Stage> stages() {
-        List<Stage> merged = new ArrayList<>();
-        for (Stage stage : result.minimized().stages()) {
-            int last = merged.size() - 1;
-            if (stage.replays() == 0 && !stage.changed()) {
-                continue;
-            }
-            boolean joins = last >= 0
-                    && (merged.get(last).pass().equals(stage.pass()) || !stage.changed() && !stage.exploring());
-            if (joins) {
-                merged.set(last, merged.get(last).then(stage));
-            } else {
-                merged.add(stage);
-            }
-        }
-        return merged;
     }
 }
