@@ -22,6 +22,7 @@ import dev.heddle.runner.save.ShardResult;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.Verdict;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,6 +203,23 @@ class WholeBuildTest {
         assertEquals(List.of("the schedule no longer fits: the code has not reached Mixed.java:999 as it did; search"
                 + " again to confirm a fix"), stale.details());
         assertEquals(List.of(), replay(fixed, "joins").details());
+    }
+
+    @Test
+    void allFailuresOfAClassAreOnDiskBeforeTheFirstIsReported() {
+        File saved = folder.resolve(PACKAGE + "Failures").toFile();
+        List<Integer> counts = new ArrayList<>();
+        SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), UNTIMED, List.of(), AcceptedFailures.NONE,
+                folder, schedule -> {
+                    counts.add(saved.list((directory, name) -> name.endsWith(".schedule")).length);
+                    return "the replay command";
+                });
+        ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "Failures"), new FailureFiles(options, notes::add),
+                (tests, reason, limit) -> Map.of(), () -> false);
+        run.runOrder(executor(), 0);
+        run.judge(executor());
+
+        assertEquals(Set.of(2), Set.copyOf(counts));
     }
 
     @Test
