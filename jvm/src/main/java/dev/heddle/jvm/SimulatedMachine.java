@@ -84,7 +84,9 @@ public final class SimulatedMachine {
             return new Region(Locale.forLanguageTag(languageTag), TimeZone.getTimeZone(zoneId));
         }
 
-        /** Returns the region of existing tests: the fixed one, unless this JVM's flags or {@code TZ} ask for another. */
+        /**
+         * Returns the region of existing tests: the fixed one, unless this JVM's flags or {@code TZ} ask for another.
+         */
         public static Region ofBuild() {
             return SimulatedJvm.outside(() -> {
                 List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();

@@ -151,7 +151,9 @@ public final class StaticState {
         /** The real thread that runs the initializer, or null. */
         Thread runner;
         Throwable failure;
-        /** True if the initializer has read a clock, a property, random bits or other static state, or started a thread. */
+        /**
+         * True if the initializer has read a clock, a property, random bits or other static state, or started a thread.
+         */
         boolean dependsOnProcess;
         private final IdentityHashes.Sequence hashes = new IdentityHashes.Sequence();
         private final long nameHash;

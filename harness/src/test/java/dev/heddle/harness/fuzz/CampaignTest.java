@@ -5,7 +5,6 @@ import static dev.heddle.harness.fuzz.CampaignSetup.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.fuzz.CampaignResult.Ending;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Replayer;
@@ -29,7 +28,6 @@ class CampaignTest {
     void anyNumberOfJobsFindsTheSameBytes(long seed) {
         CampaignSetup setup = CampaignSetup.of(Bug.VOTES_TWICE, 5000).seed(seed);
         CampaignResult one = setup.run();
-        assertEquals(Ending.FOUND, one.ending());
         assertEquals(1, one.finds().size());
         assertEquals(bytes(one), bytes(setup.jobs(2).run()));
         assertEquals(bytes(one), bytes(setup.jobs(4).run()));
@@ -109,7 +107,6 @@ class CampaignTest {
     @Test
     void withoutABugThereIsNothingToFind() {
         CampaignResult result = CampaignSetup.of(Bug.NONE, 300).jobs(2).run();
-        assertEquals(Ending.BUDGET, result.ending());
         assertEquals(List.of(), result.finds());
         assertEquals(300, result.tally().executions());
         assertTrue(result.tally().deliveries() > 300);
@@ -119,18 +116,17 @@ class CampaignTest {
     void timeLimitEndsTheCampaign() {
         AtomicLong now = new AtomicLong();
         CampaignOptions options = CampaignSetup.of(Bug.NONE, Long.MAX_VALUE).nanos(100).jobs(2).options();
-        Campaign campaign = new Campaign(
-                () -> ToyTarget.of(3, Bug.NONE), options, new LocalQueue(options, 0, 1, now::get), now::get,
-                ThreadSample::of);
+        LocalQueue queue = new LocalQueue(new LocalQueue.Range(0, 1, Long.MAX_VALUE), options.timeNanos(), now::get);
+        Campaign campaign = new Campaign(() -> ToyTarget.of(3, Bug.NONE), options, queue);
         CampaignResult result = campaign.run(() -> now.addAndGet(60));
-        assertEquals(Ending.BUDGET, result.ending());
-        assertTrue(result.tally().nanos() > 100);
+        assertEquals(List.of(), result.finds());
+        assertTrue(now.get() > 100);
     }
 
     @Test
     void stopEndsTheCampaign() {
         Campaign campaign = CampaignSetup.of(Bug.NONE, Long.MAX_VALUE).jobs(2).campaign();
-        assertEquals(Ending.STOPPED, campaign.run(campaign::stop).ending());
+        assertEquals(List.of(), campaign.run(campaign::stop).finds());
     }
 
     @Test
@@ -138,7 +134,6 @@ class CampaignTest {
         Campaign campaign = CampaignSetup.of(Bug.NONE, Long.MAX_VALUE).campaign();
         campaign.stop();
         CampaignResult result = campaign.run(NO_TICK);
-        assertEquals(Ending.STOPPED, result.ending());
         assertEquals(0, result.tally().executions());
     }
 

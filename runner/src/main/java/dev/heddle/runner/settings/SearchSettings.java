@@ -3,7 +3,6 @@ package dev.heddle.runner.settings;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.CampaignOptions;
-import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Checks;
@@ -16,14 +15,12 @@ import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.minimizer.MinimizerOptions;
-import dev.heddle.runner.Choices;
-import dev.heddle.runner.Distribution;
-import dev.heddle.runner.FuzzRun;
+import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.heddle.runner.minimize.Minimization;
+import dev.heddle.runner.pipeline.FuzzRun;
+import dev.heddle.runner.search.Distribution;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +29,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns the settings for a scenario into the header and the options of its search, for all ways in. */
@@ -55,7 +51,8 @@ public record SearchSettings(SettingValues values) {
     public String caseName() {
         return "fuzz seed " + values.seed()
                 + values.find(Settings.EXECUTIONS).map(most -> ", " + Quantity.of(most, "execution")).orElse("")
-                + (values.has(Settings.TIME) ? ", " + values.text(Settings.TIME) : "");
+                + (values.has(Settings.TIME) ? ", " + values.text(Settings.TIME) : "")
+                + values.find(Settings.SHARD).map(shard -> ", shard " + shard).orElse("");
     }
 
     /** Returns the header with which a target is opened for new executions; see {@link #complete}. */
@@ -124,23 +121,16 @@ public record SearchSettings(SettingValues values) {
         return resolved.withTiming(timing(resolved.target().preferences().timing()));
     }
 
-    /** Returns the plan of a search. A part of a search leaves its finds as they are, for {@code merge} to minimize. */
+    /** Returns the plan of a search. The distribution applies unless the settings select a shard. */
     public FuzzRun.Plan plan(ResolvedTarget resolved, Distribution distribution) {
-        MinimizerOptions minimizing = values.get(Settings.NO_MINIMIZE) || distribution.isPart()
-                ? null
-                : new MinimizerOptions(
-                        values.jobs(), MinimizerOptions.QUICK_REPLAYS, values.limit(Settings.MINIMIZE_TIME));
-        return new FuzzRun.Plan(campaign(resolved), minimizing, distribution,
-                values.find(Settings.ACCEPT).map(this::acceptedCauses).orElse(Set.of()));
-    }
-
-    private Set<String> acceptedCauses(Path file) {
-        try {
-            return Files.readAllLines(file).stream().map(String::strip).collect(Collectors.toSet());
-        } catch (IOException e) {
-            throw new UsageException(
-                    values.spelling(Settings.ACCEPT) + ": cannot read " + file + ": " + FileErrors.words(e), e);
-        }
+        CampaignOptions search = campaign(resolved);
+        Minimization.Terms minimizing = new Minimization.Terms(
+                Faults.moves(search.settings().faults(), search.settings().weights()),
+                FreshExecutions.of(search.strategy(), search.settings(), search.run().limits()),
+                new MinimizerOptions(values.jobs(), MinimizerOptions.QUICK_REPLAYS,
+                        values.limit(Settings.MINIMIZE_TIME)).lookingAfresh());
+        return new FuzzRun.Plan(search, values.get(Settings.NO_MINIMIZE) ? null : minimizing,
+                values.find(Settings.SHARD).map(Distribution::of).orElse(distribution), values.accepted());
     }
 
     /** Returns the options with which executions of a target are generated and checked. */

@@ -6,17 +6,17 @@ import dev.heddle.cli.report.FuzzReport;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.Distribution;
-import dev.heddle.runner.FuzzResult;
-import dev.heddle.runner.FuzzRun;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
-import dev.heddle.runner.RunFiles;
-import dev.heddle.runner.SavedFind;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.check.SearchJudge;
-import dev.heddle.runner.overview.CampaignFile;
+import dev.heddle.runner.pipeline.FuzzResult;
+import dev.heddle.runner.pipeline.FuzzRun;
+import dev.heddle.runner.pipeline.ScenarioFailure;
+import dev.heddle.runner.pipeline.ScenarioSummary;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -53,7 +53,7 @@ final class FuzzCommand extends Subcommand {
 
     @Override
     public Integer call() {
-        return distribution.run(classPath(), output()::remark, this::run);
+        return distribution.run(settings(), classPath(), output()::remark, this::run);
     }
 
     private List<Path> classPath() {
@@ -61,10 +61,11 @@ final class FuzzCommand extends Subcommand {
     }
 
     private int run(Distribution processes) {
-        SettingValues values = settings().withDefaultLimit(Settings.TIME, "60s");
+        SettingValues values =
+                settings().withDefaultLimit(Settings.TIME, "60s").with(Settings.NO_MINIMIZE, !minimizes());
         Header header = configuration.header(target, values.find(Settings.SEED).orElse(environment().seed()), values);
         output().seed(header.seed(), values.has(Settings.SEED));
-        TerminalListener listener = new TerminalListener(output(), status(), this::tell);
+        TerminalListener listener = new TerminalListener(output(), status());
         RunFiles files = RunFiles.below(out, header, listener::note);
         files.deleteFromEarlierRuns(SUMMARY);
         try (ResolvedTarget resolved = environment().open(header, configuration.classPath(), values)) {
@@ -74,9 +75,12 @@ final class FuzzCommand extends Subcommand {
             configuration.notCovered().forEach(gap -> output().remark("not covered: " + gap));
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = new RunContext(listener, environment().control(), verifier());
-            FuzzResult result = new FuzzRun(context, resolved, files, plan).run();
+            FuzzResult result = new FuzzRun(context, resolved, files, plan).run(this::tell);
+            if (plan.accepted().growing()) {
+                output().remark(plan.accepted().update(result.verdicts(), Path.of(out)));
+            }
             FuzzReport report = new FuzzReport(result, environment().interrupts().requested(), secondsBefore);
-            Path campaign = new CampaignFile(result).saveIn(files);
+            Path campaign = new ScenarioSummary(result).saveIn(files);
             int exit = report(report, json(report, resolved, campaign), files, campaign);
             if (values.get(Settings.KEEP) && !asTest) {
                 result.primary().filter(find -> find.violation() != null && find.replayable())
@@ -89,9 +93,14 @@ final class FuzzCommand extends Subcommand {
         }
     }
 
-    /** Returns true if finds are minimized now. With {@code --share}, {@code merge} minimizes them. */
+    /** Returns true if finds are minimized now. With {@code --shard}, {@code merge} minimizes them. */
     private boolean minimizes() {
-        return !settings().get(Settings.NO_MINIMIZE) && !distribution.isPart();
+        return !settings().get(Settings.NO_MINIMIZE) && !isMergedLater();
+    }
+
+    /** Returns true for a shard, unless a build judges it by itself. */
+    private boolean isMergedLater() {
+        return settings().has(Settings.SHARD) && !asTest;
     }
 
     private Verifier verifier() {
@@ -107,7 +116,7 @@ final class FuzzCommand extends Subcommand {
     }
 
     /** Prints a find at once, with the command that replays it: minimizing takes a while. */
-    private void tell(SavedFind find) {
+    private void tell(ScenarioFailure find) {
         if (!output().quiet() && find.error() == null) {
             FuzzReport.lines(find).forEach(output()::line);
             if (output().json() && Launch.isInBuild() && find.violation() != null) {
@@ -134,12 +143,12 @@ final class FuzzCommand extends Subcommand {
         FuzzResult result = report.result();
         json.put("campaign", campaign);
         files.save(SUMMARY, json + "\n");
-        if (distribution.isPart() && !report.interrupted()) {
-            output().remark(distribution.savePart(result, classPath(), files));
+        if (isMergedLater() && !report.interrupted()) {
+            output().remark(distribution.saveShard(result, settings(), classPath(), files));
         }
         (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
         if (campaign != null && result.finds().isEmpty()) {
-            output().detail(new CampaignFile(result).pointer(campaign));
+            output().detail(new ScenarioSummary(result).pointer(campaign));
         } else if (campaign != null && settings().get(Settings.KEEP_GOING)) {
             output().detail("all finds are in " + FuzzReport.text(campaign));
         }

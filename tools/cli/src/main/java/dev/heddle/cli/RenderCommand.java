@@ -8,7 +8,7 @@ import dev.heddle.report.JsonEvents;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
-import dev.heddle.runner.RecordedReplay;
+import dev.heddle.runner.explain.RecordedReplay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;

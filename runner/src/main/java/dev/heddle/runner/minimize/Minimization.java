@@ -1,0 +1,171 @@
+package dev.heddle.runner.minimize;
+
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fault.Move;
+import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.schedule.ScheduleOrigin;
+import dev.heddle.harness.strategy.Limits;
+import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Experiment;
+import dev.heddle.minimizer.Minimized;
+import dev.heddle.minimizer.Minimizer;
+import dev.heddle.minimizer.MinimizerListener;
+import dev.heddle.minimizer.MinimizerOptions;
+import dev.heddle.minimizer.UnreliableException;
+import dev.heddle.minimizer.engine.EngineExperiment;
+import dev.heddle.minimizer.engine.FreshExecutions;
+import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.minimizer.pass.Passes;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.minimize.MinimizedFind.Refusal;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.verify.ReplayCheck;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Minimizes schedules and saves the results, including the best schedule so far. */
+public record Minimization(RunContext context, ResolvedTarget target, RunFiles files, Terms terms) {
+    /**
+     * The settings of a minimization.
+     *
+     * @param faults the kinds of fault that may be inserted if that makes an execution shorter
+     * @param fresh the source of new random executions
+     */
+    public record Terms(Set<Move> faults, FreshExecutions fresh, MinimizerOptions options) {}
+
+    private static final long SAVE_EVERY_NANOS = 1_000_000_000L;
+
+    /**
+     * Minimizes a schedule.
+     *
+     * @param origin the origin of the schedule, which the results inherit
+     * @param number the 0-based index of the find in its run
+     */
+    public MinimizedFind run(Schedule schedule, ScheduleOrigin origin, int number) {
+        context.listener().begins("minimizing");
+        ProgressListener progress = new ProgressListener(schedule, origin, RunFiles.name("minimized", number, ""));
+        try {
+            return saved(progress, minimized(schedule, progress));
+        } catch (UnreliableException e) {
+            int exit = e.absent() ? ExitCode.NOT_REPRODUCED : ExitCode.DIVERGED;
+            return MinimizedFind.refused(new Refusal(exit, e.getMessage(), null), null);
+        } catch (UncontrolledException e) {
+            return MinimizedFind.refused(Refusal.rejected(e.behavior()), progress.saveBest());
+        }
+    }
+
+    private Minimized minimized(Schedule schedule, ProgressListener progress) {
+        boolean longExecutions = target.target().preferences().limits().deliveries() > Limits.DEFAULT_DELIVERIES;
+        Minimizer minimizer = new Minimizer(
+                () -> experiment(schedule, progress.experiments), Passes.all(terms.faults()),
+                longExecutions ? terms.options().briefly() : terms.options(), progress);
+        context.control().onStop(minimizer::stop);
+        try {
+            Minimized minimized = minimizer.run(schedule);
+            progress.best = minimized.execution();
+            return minimized;
+        } catch (UncontrolledException e) {
+            minimizer.stop();
+            throw e;
+        }
+    }
+
+    private Experiment experiment(Schedule schedule, List<EngineExperiment> all) {
+        EngineExperiment experiment = new EngineExperiment(
+                target.ofAnySizeForWorker(), Set.copyOf(target.invariants()), target.runOptions(), terms.fresh())
+                .keepingReceiversOf(schedule, target.target().workload());
+        all.add(experiment);
+        return experiment;
+    }
+
+    private MinimizedFind saved(ProgressListener progress, Minimized minimized) {
+        Execution smallest = minimized.execution();
+        Path file = files.saveSchedule(progress.name + ".schedule", progress.text(smallest));
+        context.listener().begins("explaining " + progress.name + ".schedule");
+        // The result is explained before it is verified, because the user is waiting, and a fresh JVM takes seconds.
+        Explainer explainer = new Explainer(context, target, files);
+        Story story = explainer.explain(smallest.schedule(), smallest.violation());
+        explainer.saveTrace(progress.name + ".trace", smallest.schedule(), story);
+        List<MinimizedFind.Other> others = new ArrayList<>();
+        for (Execution other : minimized.others()) {
+            others.add(new MinimizedFind.Other(other, files.saveNext("other", progress.text(other))));
+        }
+        if (file == null || context.control().stopRequested()) {
+            return new MinimizedFind(minimized, file, story, others, Verification.NONE, null);
+        }
+        ReplayCheck.Verified verified = new ReplayCheck(context, target, files)
+                .verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule");
+        return new MinimizedFind(minimized, verified.file(), story, others, verified.result(), null);
+    }
+
+    private static Schedule recorded(Execution execution) {
+        Header header = execution.schedule().header().withViolation(execution.violation().shape());
+        return new Schedule(header, execution.schedule().events());
+    }
+
+    /** Reports progress, saves the best schedule so far, and notices candidates that hang. */
+    private final class ProgressListener implements MinimizerListener {
+        private final Schedule from;
+        private final ScheduleOrigin origin;
+        private final String name;
+        private final List<EngineExperiment> experiments = new CopyOnWriteArrayList<>();
+        private Execution best;
+        private Execution saved;
+        private Path file;
+        private long savedNanos;
+
+        ProgressListener(Schedule from, ScheduleOrigin origin, String name) {
+            this.from = from;
+            this.origin = origin;
+            this.name = name;
+        }
+
+        String text(Execution execution) {
+            String summary = execution.violation().invariant() + ": " + execution.violation().detail();
+            return ScheduleFormat.write(
+                    recorded(execution), origin, List.of(summary, "minimized from " + from.length()));
+        }
+
+        @Override
+        public void progress(String stage, Execution best, long replays) {
+            for (EngineExperiment experiment : experiments) {
+                UncontrolledBehavior uncontrolled = experiment.hangs();
+                if (uncontrolled != null) {
+                    throw new UncontrolledException(uncontrolled);
+                }
+            }
+            if (best == null) {
+                return;
+            }
+            this.best = best;
+            context.listener().progress(String.format(Locale.ROOT, "minimizing (%s): %s, %s", stage,
+                    best.schedule().length(), Quantity.of(replays, "replay")));
+            if (WallClock.nanos() - savedNanos > SAVE_EVERY_NANOS) {
+                saveBest();
+            }
+        }
+
+        /** Saves the best schedule so far. Returns its file, or null if there is none. */
+        Path saveBest() {
+            if (best != saved) {
+                saved = best;
+                savedNanos = WallClock.nanos();
+                file = files.saveSchedule(name + ".schedule", text(best));
+            }
+            return file;
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.heddle.runner.minimize;
+
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Minimized;
+import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.process.ExitCode;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The result of minimizing a schedule.
+ *
+ * @param minimized null if minimizing was refused
+ * @param schedule the saved schedule, or null
+ * @param others the other violations that occurred
+ * @param refusal the reason why minimizing was refused, or null
+ */
+public record MinimizedFind(
+        Minimized minimized, Path schedule, Story story, List<Other> others, Verification verification,
+        Refusal refusal) {
+    /** An execution with another violation. Its file is null if it could not be saved. */
+    public record Other(Execution execution, Path file) {}
+
+    /**
+     * A reason why a schedule was not minimized.
+     *
+     * @param uncontrolled the target's uncontrolled behavior, or null
+     */
+    public record Refusal(int exit, String message, UncontrolledBehavior uncontrolled) {
+        static Refusal rejected(UncontrolledBehavior uncontrolled) {
+            return new Refusal(ExitCode.REJECTED,
+                    "while minimizing, " + uncontrolled.what() + ": " + uncontrolled.remedy(), uncontrolled);
+        }
+    }
+
+    /** @param best the best schedule so far, or null */
+    static MinimizedFind refused(Refusal refusal, Path best) {
+        return new MinimizedFind(null, best, Story.NONE, List.of(), Verification.NONE, refusal);
+    }
+
+    /** Returns true if a minimized schedule was saved and did not fail verification. */
+    public boolean replayable() {
+        return schedule != null && minimized != null && !verification.failed();
+    }
+
+    public int exit() {
+        return refusal != null ? refusal.exit() : verification.exit();
+    }
+
+    /** Returns a {@linkplain #replayable replayable} schedule as a part of a report page. */
+    public Explainer.Shown shown() {
+        return new Explainer.Shown("minimized", minimized.execution().schedule(), schedule);
+    }
+}

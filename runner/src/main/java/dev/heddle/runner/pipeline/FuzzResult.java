@@ -1,0 +1,135 @@
+package dev.heddle.runner.pipeline;
+
+import dev.heddle.harness.coverage.Caveats;
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.search.ScenarioSearch;
+import dev.heddle.runner.verdict.SearchEvidence;
+import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The result of a search.
+ * @param evidence the facts that decide the verdict if there is no find
+ * @param finds the finds in the order of their executions
+ */
+public record FuzzResult(
+        FuzzRun.Plan plan, ScenarioSearch.Result search, List<ScenarioFailure> finds, SearchEvidence evidence) {
+    public CampaignOptions options() {
+        return plan.campaign();
+    }
+
+    /** Returns the page about the primary failure, or null. */
+    public Path report() {
+        return primary().map(ScenarioFailure::page).orElse(null);
+    }
+
+    /** Returns the find that decides the result of the run, if there is one. */
+    public Optional<ScenarioFailure> primary() {
+        return primary(finds);
+    }
+
+    static Optional<ScenarioFailure> primary(List<ScenarioFailure> finds) {
+        // A slower machine reaches a limit sooner, which must not hide a violation.
+        return finds.stream().min(Comparator.comparing(ScenarioFailure::exceedsLimit)
+                .thenComparingInt(find -> ExitCode.rank(find.exit())));
+    }
+
+    /** Returns a verdict for each failure, and one for all accepted failures if there are any. */
+    public List<TestVerdict> verdicts() {
+        List<TestVerdict> verdicts = new ArrayList<>(finds.stream().map(ScenarioFailure::verdict).toList());
+        List<String> accepted = search.tally().extent().causes().keySet().stream().filter(plan::accepts).toList();
+        if (!accepted.isEmpty()) {
+            verdicts.add(new TestVerdict(options().header().target(), "", TestVerdict.Kind.KNOWN,
+                    new TestVerdict.Executions(0, 0, null, 0, false, Set.copyOf(accepted)),
+                    "has " + Quantity.of(accepted.size(), "accepted failure"), accepted, null));
+        }
+        return verdicts;
+    }
+
+    /** Returns the exit code of the run. */
+    public int exit() {
+        return primary().map(ScenarioFailure::exit).orElseGet(() -> Verdict.ofSearch(evidence).exit());
+    }
+
+    /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */
+    public List<UsageException> mistakes() {
+        if (finds.isEmpty()) {
+            Verdict verdict = Verdict.ofSearch(evidence);
+            return verdict.passed() ? List.of() : List.of(new UsageException(verdict.reason()));
+        }
+        return finds.stream().filter(find -> find.error() != null).map(FuzzResult::mistake).toList();
+    }
+
+    private static UsageException mistake(ScenarioFailure find) {
+        String schedule = find.schedule() == null
+                ? ""
+                : "; the schedule so far is " + find.schedule().toString().replace('\\', '/');
+        return new UsageException(find.error().getMessage() + schedule, find.error());
+    }
+
+    /** Returns lines about the extent of the search: its virtual time, and what it left unchecked or undecided. */
+    public List<String> reach() {
+        List<String> lines = new ArrayList<>(List.of(search.tally().extent().line()));
+        if (exit() == ExitCode.OK && (options().run().limits().timed() || !idleFaults().isEmpty())) {
+            lines.add(exercised());
+        }
+        if (exit() == ExitCode.OK && !evidence.gaps().isEmpty()) {
+            lines.add("not checked: " + String.join("; ", evidence.gaps()));
+        }
+        if (finds.isEmpty()) {
+            search.tally().extent().leaks().lines().forEach(leak -> lines.add("possible leak: " + leak));
+            lines.addAll(caveats().lines());
+        } else {
+            search.tally().extent().texts(Remark.Topic.REFUSED)
+                    .forEach(refusal -> lines.add("refused: the application " + refusal));
+            lines.addAll(caveats().ofFind());
+        }
+        search.tally().extent().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
+                + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));
+        return lines;
+    }
+
+    public Caveats caveats() {
+        Set<Remark> remarks = new HashSet<>(search.tally().extent().remarks().keySet());
+        remarks.addAll(search.code().remarks());
+        return new Caveats(remarks);
+    }
+
+    /** Returns everything that the search could not test, in words. */
+    public List<String> notCovered() {
+        return Stream.concat(evidence.gaps().stream(), caveats().notCovered().stream()).toList();
+    }
+
+    /** Returns the names of the faults that were switched on, but never acted on the target. */
+    public List<String> idleFaults() {
+        return Faults.ids(options().settings().faults()).stream()
+                .filter(fault -> !search.tally().extent().texts(Remark.Topic.FAULT).contains(fault)).toList();
+    }
+
+    private String exercised() {
+        Tally tally = search.tally();
+        List<String> on = Faults.ids(options().settings().faults());
+        List<String> acted = on.stream().filter(tally.extent().texts(Remark.Topic.FAULT)::contains).toList();
+        List<String> off = new ArrayList<>(Faults.ids(Faults.all(options().header().network())));
+        off.removeAll(on);
+        return "exercised: " + Quantity.of(tally.commands(), "command") + " with "
+                + Quantity.of(tally.answers(), "answer") + "; " + (acted.isEmpty() ? "no faults"
+                        : String.join(", ", acted) + " in " + Quantity.of(tally.extent().withFaults(), "execution"))
+                + (acted.equals(on) ? "" : "; switched on, but without effect: " + String.join(", ", idleFaults()))
+                + (off.isEmpty() ? "" : "; not exercised: " + String.join(", ", off));
+    }
+}

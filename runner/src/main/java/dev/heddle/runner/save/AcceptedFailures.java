@@ -1,0 +1,155 @@
+package dev.heddle.runner.save;
+
+import dev.heddle.harness.fuzz.FailureSignature;
+import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.verdict.TestVerdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The failures that a team knows of, and that do not fail its build. Their file has a line with the name of each test
+ * or scenario, and a line for each of its failure signatures. A test also has an indented schedule in which it fails.
+ *
+ * @param entries the entries by the names of their tests and scenarios
+ * @param growing true if all violations and flaky tests are accepted, because they are going to be listed
+ */
+public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, boolean growing) {
+    public static final AcceptedFailures NONE = new AcceptedFailures(null, Collections.emptySortedMap(), false);
+
+    /** The default name of the file, among the regression schedules. */
+    public static final String FILE_NAME = "accepted-failures.txt";
+
+    private static final String INDENT = "    ";
+    private static final String FAILURE = "  fails with ";
+    private static final String HEADING = """
+            # Tests and scenarios with the failures that do not fail the build. Any other failure still does.
+            # In a source location, +N counts from the method's first line.
+            # Heddle reports a test as fixed once its listed schedule and further ones pass.
+            """;
+
+    /**
+     * The entry of one test or scenario.
+     *
+     * @param failures the {@linkplain FailureSignature signatures} of its failures
+     * @param order the text of its schedule; empty if it has none
+     */
+    public record Entry(Set<String> failures, String order) {
+        private static final Entry EMPTY = new Entry(Set.of(), "");
+
+        private Entry with(Collection<String> more) {
+            return new Entry(new TreeSet<>(Stream.concat(failures.stream(), more.stream()).toList()), order);
+        }
+
+        private String text() {
+            return failures.stream().map(failure -> FAILURE + failure + "\n").collect(Collectors.joining())
+                    + order.strip().indent(INDENT.length()).replaceAll("(?m)^ +$", "");
+        }
+    }
+
+    /**
+     * Reads a file, which need not exist.
+     *
+     * @throws UsageException if the file is unreadable
+     */
+    public static AcceptedFailures read(Path file, boolean growing) {
+        SortedMap<String, Entry> entries = new TreeMap<>();
+        try {
+            String name = null;
+            for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+                Entry entry = name == null ? null : entries.get(name);
+                if (entry != null && line.startsWith(FAILURE)) {
+                    entries.put(name, entry.with(List.of(line.substring(FAILURE.length()).strip())));
+                } else if (entry != null && (line.isBlank() || line.startsWith(INDENT))) {
+                    entries.put(name,
+                            new Entry(entry.failures, entry.order + line.replaceFirst("^" + INDENT, "") + "\n"));
+                } else if (!line.isBlank() && !line.startsWith("#")) {
+                    name = line.strip();
+                    entries.put(name, Entry.EMPTY);
+                }
+            }
+        } catch (IOException e) {
+            throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
+        }
+        return new AcceptedFailures(file, entries, growing);
+    }
+
+    private static String key(String name) {
+        return name.replaceAll("\\R", " ").strip();
+    }
+
+    /** @param name {@code CLASS#TEST} */
+    public boolean lists(String name) {
+        return entries.containsKey(key(name));
+    }
+
+    /** Returns the listed failure signatures of a test or a scenario. */
+    public Set<String> signatures(String name) {
+        return entries.getOrDefault(key(name), Entry.EMPTY).failures;
+    }
+
+    public boolean hasOrder(String name) {
+        return !entries.getOrDefault(key(name), Entry.EMPTY).order.isBlank();
+    }
+
+    /** @throws UsageException if a schedule is malformed */
+    public List<Schedule> schedules() {
+        return entries.keySet().stream().filter(this::hasOrder)
+                .map(name -> ScheduleFile.parse(file + ", the order of " + name,
+                        entries.get(name).order.strip() + "\n"))
+                .toList();
+    }
+
+    /**
+     * Adds the accepted failures of a run to the file, and removes the tests that are fixed. Keeps all other entries.
+     *
+     * @param locked a directory of the build, whose lock keeps its other JVMs from updating the file at the same time
+     * @return a line for the user
+     */
+    public String update(List<TestVerdict> verdicts, Path locked) {
+        return DirectoryLock.during(locked, () -> update(verdicts));
+    }
+
+    private String update(List<TestVerdict> verdicts) {
+        // Another JVM of the same build may have added its tests since this one has read the file.
+        SortedMap<String, Entry> updated = read(file, false).entries;
+        try {
+            for (TestVerdict verdict : verdicts) {
+                if (verdict.outcome() == TestVerdict.Kind.FIXED) {
+                    updated.remove(key(verdict.name()));
+                } else if (verdict.outcome() == TestVerdict.Kind.KNOWN) {
+                    Path schedule = verdict.files() == null ? null : verdict.files().schedule();
+                    Entry entry = updated.getOrDefault(key(verdict.name()), Entry.EMPTY)
+                            .with(verdict.executions().signatures());
+                    updated.put(key(verdict.name()),
+                            schedule == null ? entry : new Entry(entry.failures, Files.readString(schedule)));
+                }
+            }
+            if (updated.isEmpty() && !Files.exists(file)) {
+                return "there is no failure to accept, so " + file + " was not written";
+            }
+            StringBuilder text = new StringBuilder(HEADING);
+            updated.forEach((name, entry) -> text.append("\n").append(name).append("\n").append(entry.text()));
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            WholeFile.write(file, text.toString());
+            long count = updated.values().stream().mapToLong(entry -> entry.failures.size()).sum();
+            return file + " lists " + Quantity.of(count, "accepted failure") + " now; commit it";
+        } catch (IOException e) {
+            throw new UsageException("cannot write " + file + ": " + FileErrors.words(e), e);
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package dev.heddle.runner.save;
+
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.fuzz.EarlierResults;
+import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.fuzz.RunDirectory;
+import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.runner.UsageException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The files of one run. If its folder cannot be written any more, the system's temporary folder is used; if that fails
+ * too, schedules are printed, so that no find is lost.
+ */
+public final class RunFiles {
+    private final Consumer<String> notes;
+    private final Map<String, Integer> used = new HashMap<>();
+    private final Header header;
+    private Path out;
+    private Path folder;
+    private boolean elsewhere;
+
+    private RunFiles(Consumer<String> notes, Header header, Path out, Path folder) {
+        this.notes = notes;
+        this.header = header;
+        this.out = out;
+        this.folder = folder;
+    }
+
+    /**
+     * Returns the files of a run in a new folder below {@code out}, which is made when the first file is written.
+     *
+     * @throws UsageException if no file can be written there
+     */
+    public static RunFiles below(String out, Header header, Consumer<String> notes) {
+        return new RunFiles(notes, header, requireWritable(out), null);
+    }
+
+    /**
+     * Returns the folder of the option {@code --out}, which need not exist yet.
+     *
+     * @throws UsageException if no file can be written there
+     */
+    public static Path requireWritable(String out) {
+        if (out.isEmpty()) {
+            throw new UsageException("--out is empty; name a folder with --out DIR");
+        }
+        try {
+            Path path = Path.of(out);
+            Files.delete(Files.createTempFile(existing(path.toAbsolutePath()), ".heddle-", ".tmp"));
+            return path;
+        } catch (InvalidPathException e) {
+            throw new UsageException("--out '" + out + "' is not a path; name a folder with --out DIR", e);
+        } catch (IOException e) {
+            throw new UsageException("cannot write to '" + out + "' (" + FileErrors.in(Path.of(out), e)
+                    + "); name another folder with --out DIR", e);
+        }
+    }
+
+    /**
+     * Deletes the {@link EarlierResults} with certain names from a folder.
+     *
+     * @throws UsageException if that fails
+     */
+    public static void deleteEarlier(Path folder, Predicate<String> names) {
+        try {
+            EarlierResults.delete(folder, names);
+        } catch (IOException e) {
+            throw new UsageException("cannot delete the results of an earlier run in " + folder + ": "
+                    + FileErrors.words(e) + "; delete them yourself", e);
+        }
+    }
+
+    /**
+     * Deletes a file from the folders of earlier runs with this target, these bugs and this seed.
+     *
+     * @throws UsageException if that fails
+     */
+    public void deleteFromEarlierRuns(String name) {
+        try {
+            RunDirectory.existing(out, header.target(), header.bugs(), header.seed())
+                    .forEach(earlier -> deleteEarlier(earlier, name::equals));
+        } catch (IOException e) {
+            throw new UsageException(
+                    "cannot list " + out + ": " + FileErrors.words(e) + "; name another folder with --out DIR", e);
+        }
+    }
+
+    /** Returns the files of a run in exactly this folder; files of earlier runs are replaced. */
+    public static RunFiles in(Path folder, Header header, Consumer<String> notes) {
+        return new RunFiles(notes, header, folder, folder);
+    }
+
+    private static Path existing(Path folder) {
+        return Files.exists(folder) || folder.getParent() == null ? folder : existing(folder.getParent());
+    }
+
+    /** Saves a schedule. Returns the file, or null if the schedule could only be printed. */
+    public Path saveSchedule(String name, String content) {
+        Path file = save(name, content);
+        if (file == null) {
+            notes.accept(name + " could not be saved; its content is:\n" + content);
+        }
+        return file;
+    }
+
+    /** Saves a schedule under the next unused name that begins with this word. */
+    public Path saveNext(String word, String content) {
+        return saveSchedule(name(word, used.merge(word, 1, Integer::sum) - 1, ".schedule"), content);
+    }
+
+    /** Returns the file name for a 0-based index: found, found-2, … */
+    public static String name(String word, int index, String suffix) {
+        return word + (index == 0 ? "" : "-" + (index + 1)) + suffix;
+    }
+
+    /** Saves a file. Returns it, or null if that failed. */
+    public Path save(String name, String content) {
+        return save(name, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Saves a file that a failure can do without, so an error is only noted. Returns the file, or null. */
+    public Path saveOptional(String name, Supplier<Optional<String>> content) {
+        try {
+            return content.get().map(text -> save(name, text)).orElse(null);
+        } catch (HookError | RuntimeException e) {
+            notes.accept(name + " could not be generated: " + e);
+            return null;
+        }
+    }
+
+    /** Saves a binary file. Returns it, or null if that failed. */
+    public Path save(String name, byte[] content) {
+        return write(name, directory -> content);
+    }
+
+    /** Saves a file whose content has paths relative to its directory. Returns it, or null if that failed. */
+    public Path saveRelative(String name, Function<Path, String> content) {
+        return write(name, directory -> content.apply(directory).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Path write(String name, Function<Path, byte[]> content) {
+        try {
+            return WholeFile.write(folder().resolve(name), content.apply(folder));
+        } catch (IOException | UnsupportedOperationException e) {
+            String problem = "cannot write " + name + " below " + out + ": " + FileErrors.words(e);
+            boolean moved = moveToTemporaryFolder();
+            notes.accept(problem + (moved ? "; trying " + out : ""));
+            return moved ? write(name, content) : null;
+        }
+    }
+
+    /** Continues in a new folder that only this user can read. Returns false if that fails, or was done before. */
+    private boolean moveToTemporaryFolder() {
+        if (elsewhere) {
+            return false;
+        }
+        try {
+            out = Files.createTempDirectory(Path.of(System.getProperty("java.io.tmpdir")), "heddle-run-");
+        } catch (IOException e) {
+            return false;
+        }
+        folder = out;
+        elsewhere = true;
+        return true;
+    }
+
+    /** Deletes a saved file, if there is one. */
+    void delete(Path file) {
+        try {
+            if (file != null) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            notes.accept("cannot delete " + file + ", which is obsolete; delete it yourself: " + FileErrors.words(e));
+        }
+    }
+
+    /** Renames a saved file within its folder. Returns its new path. */
+    public Path rename(Path file, String name) {
+        try {
+            return Files.move(file, file.resolveSibling(name), StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            notes.accept("cannot rename " + file + " to " + name + ": " + FileErrors.words(e));
+            return file;
+        }
+    }
+
+    private Path folder() throws IOException {
+        if (folder == null) {
+            folder = RunDirectory.create(out, header.target(), header.bugs(), header.seed());
+        }
+        return Files.createDirectories(folder);
+    }
+}

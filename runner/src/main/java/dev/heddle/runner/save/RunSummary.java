@@ -1,0 +1,150 @@
+package dev.heddle.runner.save;
+
+import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.report.junit.Markdown;
+import dev.heddle.report.junit.TestReport;
+import dev.heddle.report.junit.TestReport.Status;
+import dev.heddle.report.page.Section;
+import dev.heddle.report.page.SummaryPage;
+import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict.Kind;
+import dev.heddle.runner.verdict.Verdict;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The results of a whole run: in words, as an exit code, as a page, in Markdown, and in JUnit's XML.
+ *
+ * @param out the folder for the page and the Markdown
+ */
+public record RunSummary(List<TestVerdict> verdicts, Path out) {
+    /** The file name of the summary page. */
+    public static final String SUMMARY = "index.html";
+    private static final String MARKDOWN = "summary.md";
+
+    /** The number of tests that the Markdown explains. The comment of a pull request has a limited size. */
+    private static final int MAX_EXPLAINED = 20;
+
+    /** See {@link Verdict#ofTests}. */
+    public Verdict verdict(boolean shard, String setting) {
+        return Verdict.ofTests(new Verdict.TestCounts(count(Kind.FAILED) + count(Kind.FLAKY), count(Kind.REJECTED),
+                count(Kind.PASSED) + count(Kind.KNOWN) + count(Kind.FIXED)), shard, setting);
+    }
+
+    /** Returns a line such as {@code 214 tests, 100 orders each: 1 flaky, 213 passed}. */
+    public String summary() {
+        String counts = Stream.of(Kind.values()).filter(kind -> count(kind) > 0)
+                .map(kind -> Quantity.of(count(kind)) + " " + kind.id()).collect(Collectors.joining(", "));
+        return Quantity.of(verdicts.size(), "test") + orders() + (counts.isEmpty() ? "" : ": " + counts);
+    }
+
+    private String orders() {
+        List<Integer> counts = verdicts.stream()
+                .filter(verdict -> verdict.outcome() != Kind.SKIPPED
+                        && verdict.outcome().ignoringAcceptance() != Kind.REJECTED)
+                .map(verdict -> verdict.executions().count()).filter(count -> count > 0).sorted().toList();
+        if (counts.isEmpty()) {
+            return "";
+        }
+        int most = counts.get(counts.size() - 1);
+        if (most == 1) {
+            return ", in the fixed order";
+        } else if (counts.get(0) == most) {
+            return ", " + Quantity.of(most, "order") + " each";
+        }
+        List<Integer> several = counts.stream().filter(count -> count > 1).toList();
+        String range =
+                (several.get(0) == most ? "" : Quantity.of(several.get(0)) + " to ") + Quantity.of(most, "order");
+        return several.size() == counts.size() ? ", " + range + " each"
+                : ", " + Quantity.of(counts.size() - several.size()) + " in the fixed order and "
+                        + Quantity.of(several.size()) + " in " + range;
+    }
+
+    /** Returns a warning if the time budget has left concurrent tests only the fixed order. */
+    public static Optional<String> neglect(List<TestVerdict> verdicts) {
+        return Optional.of(verdicts.stream().filter(verdict -> verdict.executions().neglected()).count())
+                .filter(count -> count > 0)
+                .map(count -> "the time was used up before " + Quantity.of(count, "concurrent test")
+                        + " ran in a second order, so a race there was not looked for; give the run more time");
+    }
+
+    /** Deletes the page and the Markdown of an earlier run. */
+    public static void deleteSummary(Path out) {
+        RunFiles.deleteEarlier(out, List.of(SUMMARY, MARKDOWN)::contains);
+    }
+
+    /** Writes the summary for a pull request, and returns its file. */
+    public Path writeMarkdown(Verdict ofRun) throws IOException {
+        StringBuilder text = new StringBuilder("### Heddle: " + summary() + "\n");
+        neglect(verdicts).ifPresent(warning -> text.append("\n**not covered**: ").append(warning).append("\n"));
+        List<TestVerdict> told = verdicts.stream().filter(verdict -> !verdict.news().isEmpty())
+                .sorted(Comparator.comparing(TestVerdict::outcome)).toList();
+        for (TestVerdict verdict : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
+            String details = verdict.outcome() == Kind.KNOWN ? "" : String.join("\n", verdict.detailsAndReplay());
+            text.append("\n**").append(verdict.outcome().id()).append("**: ").append(Markdown.code(verdict.name()))
+                    .append(" ").append(Markdown.inline(verdict.message())).append("\n")
+                    .append(details.isEmpty() ? "" : "\n" + Markdown.block(details));
+        }
+        if (told.size() > MAX_EXPLAINED) {
+            text.append("\n").append(SUMMARY).append(" has ").append(told.size() - MAX_EXPLAINED).append(" more.\n");
+        }
+        if (!ofRun.reason().isEmpty()) {
+            text.append("\n**no pass**: ").append(ofRun.reason()).append("\n");
+        }
+        return WholeFile.write(Files.createDirectories(out).resolve(MARKDOWN), text.toString());
+    }
+
+    private long count(Kind outcome) {
+        return verdicts.stream().filter(verdict -> verdict.outcome() == outcome).count();
+    }
+
+    /** Writes the page about existing tests, and returns its file. */
+    public Path writePage(Verdict ofRun) throws IOException {
+        String page = page(new SummaryPage.Heading("existing tests", summary(), ofRun.passed()), List.of());
+        return WholeFile.write(Files.createDirectories(out).resolve(SUMMARY), page);
+    }
+
+    /** Returns the page that ranks the failures by their frequency. */
+    public String page(SummaryPage.Heading heading, List<Section> sections) {
+        List<SummaryPage.Result> results = verdicts.stream()
+                .sorted(Comparator.comparing(TestVerdict::outcome).thenComparingDouble(
+                        verdict -> -(double) verdict.executions().failed() / Math.max(1, verdict.executions().count())))
+                .map(this::result).toList();
+        return new SummaryPage(heading, results, sections).html();
+    }
+
+    private SummaryPage.Result result(TestVerdict verdict) {
+        return new SummaryPage.Result(verdict.outcome().id(), verdict.name(),
+                verdict.files() == null ? null : link(verdict.files().page()), verdict.message(),
+                verdict.reason().cause(), verdict.details());
+    }
+
+    private String link(Path file) {
+        return file == null
+                ? null
+                : out.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize()).toString()
+                        .replace(File.separatorChar, '/');
+    }
+
+    /** Writes the XML file of one class. An accepted test appears as skipped, with the reason. */
+    public static void writeXml(List<TestVerdict> ofClass, Path folder) throws IOException {
+        if (!ofClass.isEmpty()) {
+            new TestReport(ofClass.get(0).className(), ofClass.stream().map(RunSummary::testCase).toList())
+                    .writeXml(folder);
+        }
+    }
+
+    private static TestReport.Case testCase(TestVerdict verdict) {
+        Status status = Status.valueOf(verdict.outcome().status().name());
+        return new TestReport.Case(verdict.test(), verdict.executions().seconds(), status, verdict.headline(),
+                String.join("\n", verdict.explanation()));
+    }
+}

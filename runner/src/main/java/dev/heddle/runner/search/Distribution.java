@@ -1,0 +1,56 @@
+package dev.heddle.runner.search;
+
+import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.ExecutionQueue;
+import dev.heddle.harness.fuzz.LocalQueue;
+import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.runner.Shard;
+import java.util.List;
+import java.util.Optional;
+
+/** Divides the executions of a campaign among processes. */
+public interface Distribution {
+    /** Runs all executions in this process. */
+    Distribution NONE = options -> new LocalQueue(options, 0, 1);
+
+    /** Returns the distribution that runs every N-th execution, beginning with the K-th. */
+    static Distribution of(Shard shard) {
+        return new Distribution() {
+            @Override
+            public ExecutionQueue queue(CampaignOptions options) {
+                return new LocalQueue(options, shard.number() - 1, shard.of());
+            }
+
+            @Override
+            public boolean isPart() {
+                return true;
+            }
+        };
+    }
+
+    /** Returns the queue of this process's executions. */
+    ExecutionQueue queue(CampaignOptions options);
+
+    /** Publishes the counts of this process so far. Returns a line about each process, for the terminal. */
+    default List<String> processes(Tally own) {
+        return List.of();
+    }
+
+    /** Returns the counts of all processes, given the final local counts. */
+    default Tally total(Tally own) {
+        return own;
+    }
+
+    /**
+     * Returns a sentence about executions that the campaign needed but no process has reported, with the fix. Such a
+     * campaign must not pass. Call it after {@link #total}, for a campaign without a find.
+     */
+    default Optional<String> lostExecutions() {
+        return Optional.empty();
+    }
+
+    /** Returns true if {@link #total} covers only a part of the campaign, because the parts are merged later. */
+    default boolean isPart() {
+        return false;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.heddle.runner.search;
+
+import dev.heddle.harness.coverage.SourceFile;
+import dev.heddle.harness.coverage.SourceFile.Role;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Quantity;
+import java.util.List;
+
+/**
+ * The code that the executions of this process have run.
+ *
+ * @param growing true if the second half of the executions may have reached new branches, which are sampled in real
+ *     time
+ * @param executionData the contents of JaCoCo's file
+ */
+public record ReachedCode(List<SourceFile> sources, boolean growing, byte[] executionData, List<Remark> remarks) {
+    static final ReachedCode NONE = new ReachedCode(List.of(), false, new byte[0], List.of());
+
+    /** Returns a line such as {@code 120 of 150 lines ran at least in part; 2 handlers never ran}. */
+    public String summary() {
+        long handlers = count(Role.HANDLER);
+        long catches = count(Role.CATCH);
+        String missed =
+                (handlers == 0 ? "" : Quantity.of(handlers, "handler")) + (handlers * catches > 0 ? " and " : "")
+                        + (catches == 0 ? "" : Quantity.of(catches, "catch block"));
+        return Quantity.of(sources.stream().mapToLong(SourceFile::reachedLines).sum()) + " of "
+                + Quantity.of(sources.stream().mapToLong(file -> file.lines().size()).sum(), "line") + " ran"
+                + (missed.isEmpty() ? "" : " at least in part; " + missed + " never ran");
+    }
+
+    private long count(Role role) {
+        return sources.stream().flatMap(file -> file.unreached().stream()).filter(block -> block.role() == role)
+                .count();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.heddle.runner.search;
+
+import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fuzz.ExecutionQueue;
+import dev.heddle.harness.fuzz.Find;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Reruns executions that failed in other processes. Rejects the target if any of them passes. */
+public final class RepeatedFinds implements ExecutionQueue {
+    private final Queue<Long> executions;
+    /** The execution that each thread is running, until it reports a find. */
+    private final Map<Thread, Long> expected = new ConcurrentHashMap<>();
+
+    public RepeatedFinds(Collection<Long> executions) {
+        this.executions = new ConcurrentLinkedQueue<>(executions);
+    }
+
+    /** @throws UncontrolledException if the thread's last execution failed in another process, but passed here */
+    @Override
+    public long next() {
+        Long passed = expected.remove(Thread.currentThread());
+        if (passed != null) {
+            String what = "execution " + passed + " failed in another process, but passes here";
+            throw new UncontrolledException(new UncontrolledBehavior(
+                    what, "make the application repeatable: 'heddle audit' shows what differs", new Throwable(what)));
+        }
+        Long next = executions.poll();
+        if (next == null) {
+            return -1;
+        }
+        expected.put(Thread.currentThread(), next);
+        return next;
+    }
+
+    @Override
+    public void found(Find find, boolean last) {
+        expected.values().remove(find.execution());
+    }
+
+    @Override
+    public void stop() {
+        executions.clear();
+    }
+}

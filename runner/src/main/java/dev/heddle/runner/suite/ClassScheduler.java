@@ -1,0 +1,163 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.fuzz.LocalQueue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides from which class's {@link LocalQueue} a worker takes its next execution, and when a class is judged.
+ * Thread-safe.
+ *
+ * <p>Without a time limit, classes run in sequence, and idle workers share the orders of the last ones. With a time
+ * limit, all fixed orders come first. The next order then goes to the class that has had the least time for each test
+ * that may still turn out to be flaky, and a class whose orders repeat each other gets less.
+ */
+final class ClassScheduler {
+    /** The least remaining time for which a class gets another worker, which first has to load the class. */
+    private static final long WORTH_SHARING_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** The time after which the progress names the class that a worker is busy with. */
+    private static final long SLOW_SECONDS = 5;
+
+    private static final long POLL_MILLIS = 100;
+
+    private final OrderPlan plan;
+    private final BooleanSupplier stopped;
+    private final LongSupplier clock;
+    private final List<Entry> entries = new ArrayList<>();
+    /** The times at which the unfinished work was handed out, the oldest first. */
+    private final Map<Work, Long> handedOutNanos = new LinkedHashMap<>();
+
+    sealed interface Work {
+        ClassRun run();
+    }
+
+    record RunOrder(ClassRun run, int number) implements Work {}
+
+    /** @param last false if the class has a new failure, and more orders may follow */
+    record Judge(ClassRun run, boolean last) implements Work {}
+
+    private static final class Entry {
+        final ClassRun run;
+        final LocalQueue queue;
+        int workers;
+        long spentNanos;
+        boolean judging;
+
+        Entry(ClassRun run, LocalQueue queue) {
+            this.run = run;
+            this.queue = queue;
+        }
+
+        ClassSearch.Outlook outlook() {
+            return run.outlook();
+        }
+    }
+
+    /** @param clock returns the real time in nanoseconds */
+    ClassScheduler(List<ClassRun> runs, OrderPlan plan, BooleanSupplier stopped, LongSupplier clock) {
+        this.plan = plan;
+        this.stopped = stopped;
+        this.clock = clock;
+        // Execution 0 includes the regression schedules, so it also runs if nothing is searched.
+        LocalQueue.Range range = new LocalQueue.Range(0, 1, Math.max(1, plan.executions()));
+        runs.forEach(run -> entries.add(new Entry(run, new LocalQueue(range, plan.nanos(), clock))));
+    }
+
+    /**
+     * Waits until there is work. Returns null if there will be none for the caller.
+     *
+     * @param done the work that the caller has just done, or null
+     */
+    synchronized Work next(Work done) throws InterruptedException {
+        if (done != null) {
+            finish(done);
+            notifyAll();
+        }
+        Work work = choose();
+        while (work == null && !entries.isEmpty() && !stopped.getAsBoolean()) {
+            // Poll, because no worker signals that the time has run out or that the run was stopped.
+            wait(POLL_MILLIS);
+            work = choose();
+        }
+        if (work != null) {
+            handedOutNanos.put(work, clock.getAsLong());
+        }
+        return work;
+    }
+
+    /** Returns a line for each order or judgment that takes long, so that the user can tell which class is stuck. */
+    synchronized List<String> slowWork() {
+        List<String> lines = new ArrayList<>();
+        handedOutNanos.forEach((work, nanos) -> {
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(clock.getAsLong() - nanos);
+            if (seconds >= SLOW_SECONDS) {
+                lines.add(seconds + " s " + (work instanceof RunOrder ? "in one order of " : "in the analysis of ")
+                        + work.run().className());
+            }
+        });
+        return lines;
+    }
+
+    private void finish(Work done) {
+        long startNanos = handedOutNanos.remove(done);
+        Entry entry = entries.stream().filter(one -> one.run == done.run()).findFirst().orElseThrow();
+        if (done instanceof RunOrder order) {
+            entry.workers--;
+            // The first order has to load the classes, which says nothing about the cost of the others.
+            entry.spentNanos += order.number() == 0 ? 0 : clock.getAsLong() - startNanos;
+        } else if (((Judge) done).last()) {
+            entries.remove(entry);
+        } else {
+            entry.judging = false;
+        }
+    }
+
+    private Work choose() {
+        for (Entry entry : entries) {
+            if (entry.workers == 0 && !entry.judging && (hasEnded(entry) || entry.run.hasNewFailure())) {
+                entry.judging = true;
+                return new Judge(entry.run, hasEnded(entry));
+            }
+        }
+        Entry best = entries.stream().filter(this::canRun).min(plan.isTimed()
+                ? Comparator.comparing((Entry entry) -> entry.queue.taken() > 0)
+                        .thenComparingDouble(ClassScheduler::timePerOpenTest)
+                : Comparator.comparingInt(entry -> entry.workers)).orElse(null);
+        long number = best == null ? -1 : best.queue.next();
+        if (number < 0) {
+            return null;
+        }
+        best.workers++;
+        return new RunOrder(best.run, (int) number);
+    }
+
+    private boolean hasEnded(Entry entry) {
+        return stopped.getAsBoolean() || !entry.queue.hasNext() || entry.outlook().over();
+    }
+
+    private boolean canRun(Entry entry) {
+        if (entry.judging || hasEnded(entry) || entry.run.hasNewFailure()) {
+            return false;
+        }
+        long nanosOfRest = plan.isTimed()
+                ? entry.queue.nanosLeft()
+                : (long) ((double) entry.spentNanos / Math.max(1, entry.queue.taken())
+                        * (plan.executions() - entry.queue.taken()));
+        return entry.workers == 0 || entry.outlook().orders() > 0 && nanosOfRest > WORTH_SHARING_NANOS;
+    }
+
+    private static double timePerOpenTest(Entry entry) {
+        ClassSearch.Outlook outlook = entry.outlook();
+        double repetition = (outlook.orders() + 1.0) / (outlook.distinctOrders() + 1.0);
+        double expectedNanos =
+                entry.spentNanos * (1 + (double) entry.workers / Math.max(1, outlook.orders())) + entry.workers;
+        return expectedNanos * repetition * repetition / Math.max(1, outlook.openTests());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.fuzz.FailureSignature;
+import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.suite.TestFailure;
+import dev.heddle.loading.MethodLines;
+import dev.heddle.loading.PlainClassLoader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The signatures of tests' failures, such as {@code AssertionError at CartTest.pays+4}. Their locations are the line
+ * that threw, and the lines of the test's class that led there. Lines count from the first line of their method, so
+ * that edits elsewhere do not change a signature. Thread-safe.
+ */
+final class TestSignatures {
+    private final TestClasses classes;
+    private final Map<StackTraceElement, String> locations = new ConcurrentHashMap<>();
+
+    TestSignatures(TestClasses classes) {
+        this.classes = classes;
+    }
+
+    /** Returns the signature of a test that has failed in a trial. */
+    FailureSignature of(Trial trial, String test) {
+        TestFailure failure = trial.failures().get(test);
+        if (trial.excess(test) != null || failure.place().isEmpty()) {
+            // A watchdog stops a test at an arbitrary line.
+            return new FailureSignature(failure.type(), List.of(), List.of(), List.of());
+        }
+        Throwable thrown = trial.progress().result(test).thrown();
+        if (thrown instanceof DataRace.DataRaceError error) {
+            return new FailureSignature(failure.type(), List.of(), List.of(error.race().id()), List.of());
+        }
+        String testClass = trial.order().selection().className() + "$";
+        List<String> lines = CauseChain.distinct(thrown).stream()
+                .flatMap(cause -> Stream.of(cause.getStackTrace()))
+                .filter(frame -> failure.isAt(frame) || (frame.getClassName() + "$").startsWith(testClass))
+                .filter(frame -> frame.getLineNumber() > 0)
+                .map(frame -> locations.computeIfAbsent(frame, this::location)).distinct().toList();
+        return new FailureSignature(
+                failure.type(), lines.isEmpty() ? List.of(failure.place()) : lines, List.of(), List.of());
+    }
+
+    private String location(StackTraceElement frame) {
+        try (PlainClassLoader loader = new PlainClassLoader(classes.path())) {
+            String method = frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
+                    + frame.getMethodName();
+            // Compilers number lambdas and anonymous classes, so that a new one renames those below it.
+            return method.replaceAll("\\$\\d+", "") + "+" + (frame.getLineNumber() - MethodLines.first(frame, loader));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

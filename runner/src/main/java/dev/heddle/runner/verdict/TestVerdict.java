@@ -1,0 +1,203 @@
+package dev.heddle.runner.verdict;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The result of one test, or of a scenario, in all its executions.
+ *
+ * @param className the test's class, or the scenario's name
+ * @param test the test's name, or the property that a scenario has violated; empty for a scenario as a whole
+ * @param files the saved failure, or null
+ */
+public record TestVerdict(
+        String className, String test, Kind outcome, Executions executions, Reason reason, Saved files) {
+    public TestVerdict {
+        Stream.of(className, test, outcome, executions, reason).forEach(Objects::requireNonNull);
+    }
+
+    /**
+     * The reason for an outcome.
+     *
+     * @param message one line about a test that has not passed, otherwise an empty text
+     * @param details further lines, such as the explanation of a failure
+     * @param cause the one line of the details that says most, or an empty text
+     * @param followsFixture true if the outcome only follows from that of the class's fixture
+     */
+    public record Reason(String message, List<String> details, String cause, boolean followsFixture) {
+        public static final Reason FIXTURE_FAILED =
+                new Reason("did not run, because its fixture failed", List.of(), "", true);
+        public static final Reason FIXTURE_REJECTED =
+                new Reason("needs a fixture that cannot be controlled", List.of(), "", true);
+
+        public Reason {
+            details = List.copyOf(details);
+        }
+
+        /** Creates a reason whose first detail is its cause. */
+        public Reason(String message, List<String> details) {
+            this(message, details, details.isEmpty() ? "" : details.get(0), false);
+        }
+
+        public Reason adding(List<String> lines) {
+            List<String> all = Stream.concat(details.stream(), lines.stream()).toList();
+            return new Reason(message, all, details.isEmpty() ? lines.get(0) : cause, followsFixture);
+        }
+    }
+
+    /** The outcomes, the worst first. */
+    public enum Kind {
+        /** The test has failed in all orders that were tried, or could not be run. */
+        FAILED,
+        /** The test has failed in some orders. */
+        FLAKY,
+        /** The test needs something that Heddle cannot simulate. */
+        REJECTED,
+        /** The test needs something that Heddle cannot simulate, and the user accepts that. */
+        ACCEPTED,
+        /** The test has failed only in accepted ways. */
+        KNOWN,
+        /** The test has passed, although it is listed with a schedule in which it used to fail. */
+        FIXED,
+        PASSED,
+        SKIPPED;
+
+        /** Returns the name in reports. */
+        public String id() {
+            return this == KNOWN ? "known to fail" : this == ACCEPTED ? "accepted as unsupported"
+                    : name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Returns the result that a build tool shows. */
+        public TestStatus status() {
+            return switch (this) {
+                case FAILED, FLAKY, REJECTED -> TestStatus.FAILED;
+                case ACCEPTED, KNOWN, SKIPPED -> TestStatus.SKIPPED;
+                case FIXED, PASSED -> TestStatus.PASSED;
+            };
+        }
+
+        /** Returns the outcome that the test would have if the user had accepted nothing. */
+        public Kind ignoringAcceptance() {
+            return this == KNOWN ? FLAKY : this == ACCEPTED ? REJECTED : this == FIXED ? PASSED : this;
+        }
+    }
+
+    /**
+     * The executions of a test.
+     *
+     * @param firstFailed the number of the first that failed, from 0; null if none did
+     * @param seconds the test's share of the real time that its class took
+     * @param neglected true if the test is concurrent, but the time budget has left it only the fixed order
+     * @param signatures the signatures of its failures
+     */
+    public record Executions(
+            int count, int failed, Long firstFailed, double seconds, boolean neglected, Set<String> signatures) {
+        /** The executions of a test that has not run. */
+        public static final Executions NONE = new Executions(0, 0, null, 0, false);
+
+        public Executions {
+            signatures = Set.copyOf(signatures);
+        }
+
+        /** Creates executions without signatures. */
+        public Executions(int count, int failed, Long firstFailed, double seconds, boolean neglected) {
+            this(count, failed, firstFailed, seconds, neglected, Set.of());
+        }
+    }
+
+    /**
+     * The files of a failure. Each is null if it could not be written.
+     *
+     * @param replay the command that replays the schedule
+     */
+    public record Saved(Path schedule, Path page, String replay) {}
+
+    public TestVerdict(String className, String test, Kind outcome, Executions executions, String message,
+            List<String> details, Saved files) {
+        this(className, test, outcome, executions, new Reason(message, details), files);
+    }
+
+    public String message() {
+        return reason.message;
+    }
+
+    public List<String> details() {
+        return reason.details;
+    }
+
+    /** Returns the verdict of tests that belong to no class, such as those of Cucumber, given the name of one. */
+    public static TestVerdict withoutClass(String example) {
+        return new TestVerdict("(no class)", example, Kind.REJECTED, Executions.NONE,
+                "and other tests that belong to no class cannot be run", List.of(), null);
+    }
+
+    /** Returns this verdict for a user who accepts unsupported tests, or does not. */
+    public TestVerdict accepting(boolean unsupported) {
+        return unsupported && outcome == Kind.REJECTED ? with(Kind.ACCEPTED, reason) : this;
+    }
+
+    /** Returns true if the test fails the build. */
+    public boolean failsBuild() {
+        return outcome.status() == TestStatus.FAILED;
+    }
+
+    /** Returns {@code CLASS#TEST}. */
+    public String name() {
+        return test.isEmpty() ? className : className + "#" + test;
+    }
+
+    /** Returns true if the test is flaky or has failed. */
+    public boolean isFailure() {
+        return outcome == Kind.FAILED || outcome == Kind.FLAKY;
+    }
+
+    /** Returns true if the test has passed in all its orders. */
+    public boolean hasPassed() {
+        return outcome.ignoringAcceptance() == Kind.PASSED;
+    }
+
+    /** Returns the lines that a terminal shows: none for a test that has simply passed, one for an accepted failure. */
+    public List<String> news() {
+        return message().isEmpty() && details().isEmpty() || reason.followsFixture ? List.of()
+                : outcome == Kind.KNOWN ? List.of(headline()) : lines();
+    }
+
+    /** Returns the verdict in one line. */
+    public String headline() {
+        return outcome.id() + ": " + name() + (message().isEmpty() ? "" : " " + message());
+    }
+
+    /** Returns the details, followed by the command that replays the failure. */
+    public List<String> detailsAndReplay() {
+        List<String> lines = new ArrayList<>(details());
+        if (files != null && files.schedule != null) {
+            lines.add("replay it with: " + files.replay);
+        }
+        return lines;
+    }
+
+    /** Returns the details, followed by the way to the saved files. */
+    public List<String> explanation() {
+        List<String> lines = detailsAndReplay();
+        if (files != null && files.page != null) {
+            lines.add("look at it: " + files.page);
+        }
+        return lines;
+    }
+
+    /** Returns the headline and the indented explanation. */
+    public List<String> lines() {
+        return Stream.concat(Stream.of(headline()), explanation().stream().map(line -> "  " + line)).toList();
+    }
+
+    /** Returns this verdict with another outcome, and another reason. */
+    public TestVerdict with(Kind otherOutcome, Reason otherReason) {
+        return new TestVerdict(className, test, otherOutcome, executions, otherReason, files);
+    }
+}
