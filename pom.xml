@@ -28,6 +28,8 @@
     <module>jvm</module>
     <module>api</module>
     <module>system</module>
+    <module>services/http</module>
+    <module>services/jdbc</module>
     <module>aspects/common</module>
     <module>runner</module>
     <module>tools/junit</module>
@@ -296,6 +298,16 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-system</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-jdbc</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

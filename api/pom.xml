@@ -10,16 +10,12 @@
   </parent>
   <artifactId>heddle-api</artifactId>
   <name>Heddle: API</name>
-  <description>Scenarios, properties and simulated services. It knows no actor library.</description>
+  <description>The types that describe scenarios and their properties.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-invariants</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-jvm</artifactId>
+      <artifactId>heddle-harness</artifactId>
     </dependency>
     <dependency>
       <groupId>com.grack</groupId>

@@ -17,5 +17,13 @@
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-invariants</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-jvm</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-system</artifactId>
+      <artifactId>heddle-jdbc</artifactId>
     </dependency>
     <!-- Provided: the application brings these libraries, if it uses them. -->
     <dependency>

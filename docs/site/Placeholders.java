@@ -1,8 +1,9 @@
 package com.example;
 
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
+import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.service.HttpCall;
+import dev.heddle.api.http.ServiceRequest;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -12,7 +13,7 @@ import org.apache.pekko.actor.typed.Behavior;
 
 /** The reader's own code, as far as the snippets of the documentation refer to it. It is only compiled. */
 public interface Placeholders {
-    Scenario scenario = null;
+    ProcessScenario scenario = null;
 
     interface App {
         static void main(String[] arguments) {}
@@ -59,9 +60,9 @@ public interface Placeholders {
         }
     }
 
-    class FakePayments implements Function<HttpCall, HttpAnswer> {
+    class FakePayments implements Function<ServiceRequest, HttpReply> {
         @Override
-        public HttpAnswer apply(HttpCall call) {
+        public HttpReply apply(ServiceRequest call) {
             return null;
         }
 

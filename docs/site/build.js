@@ -8,9 +8,10 @@ import { allPages, brokenLinksOf, filesBelow, linksOf, read, root } from './page
 const PAGES = 'docs/site/target/pages'
 const HTML = 'docs/site/target/html'
 const API_SOURCES = ['api/src/main/java', 'runner/src/main/java', 'tools/junit/src/main/java', 'services/kafka/src/main/java',
-  'services/postgres/src/main/java',
+  'services/postgres/src/main/java', 'services/http/src/main/java', 'services/jdbc/src/main/java',
   'aspects/akka/src/main/java', 'aspects/pekko/target/generated-sources/pekko/main/java']
-const API_PACKAGES = ['', '.api', '.api.service', '.api.akka', '.api.pekko', '.api.kafka', '.api.postgres', '.junit']
+const API_PACKAGES = ['', '.api', '.api.experimental', '.api.fuzz', '.api.http', '.api.jdbc',
+  '.api.akka', '.api.pekko', '.api.kafka', '.api.postgres', '.junit']
 
 function stop(code, message) {
   console.error(message)

@@ -15,7 +15,8 @@ const CLASS_PATH = ['tools/cli/target/heddle-api.jar', 'tools/cli/target/heddle-
   'examples/cluster/target/classes', 'examples/cluster/target/lib/*', 'examples/existing-tests/target/lib/*',
   'tools/cli/target/heddle.jar']
 const IMPORTS = ['dev.heddle', 'dev.heddle.api', 'dev.heddle.api.kafka', 'dev.heddle.api.pekko', 'dev.heddle.api.postgres',
-  'dev.heddle.api.service', 'dev.heddle.junit', 'static dev.heddle.api.Fault', 'static dev.heddle.api.Property',
+  'dev.heddle.api.fuzz', 'dev.heddle.api.http', 'dev.heddle.api.jdbc',
+  'dev.heddle.junit', 'static dev.heddle.api.Fault', 'static dev.heddle.api.Property',
   'static dev.heddle.api.pekko.Actors', 'java.time', 'java.util', 'java.util.concurrent', 'org.junit.jupiter.api',
   'org.apache.pekko.cluster.sharding.typed', 'org.apache.pekko.cluster.sharding.typed.javadsl',
   'static com.example.Placeholders']

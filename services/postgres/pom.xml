@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-system</artifactId>
+      <artifactId>heddle-jdbc</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -309,6 +309,8 @@
                 </macrodef>
                 <api name="heddle-api">
                   <fileset dir="${root}/api/target/classes" includes="dev/**"/>
+                  <fileset dir="${root}/services/http/target/classes" includes="dev/heddle/api/**"/>
+                  <fileset dir="${root}/services/jdbc/target/classes" includes="dev/heddle/api/**"/>
                   <fileset dir="${root}/runner/target/classes" includes="dev/heddle/Heddle.class"/>
                   <fileset dir="${root}/tools/junit/target/classes" includes="dev/**"/>
                   <!-- For those who write an Invariant. -->

@@ -1,6 +1,6 @@
 orders-all-processed violated: "o8" (orders-0, offset 0) was acknowledged, but never processed
    2570.   5.002s  shop1/sharding/Order/497 gets ShardingEnvelope(o8,Place[customer=bob, replyTo=shop1/ask]) from shop1/sharding/Order, starts the entity Order/o8, and sends Place[customer=bob, replyTo=shop1/ask] to shop1/sharding/Order/497/o8  CustomerOrder.java:36
-   2644.   5.013s  shop1 answers c1 with HttpAnswer[status=200, body="placed o8"]
+   2644.   5.013s  shop1 answers c1 with HttpReply[status=200, body="placed o8"]
    3038.   6.000s  of the next requests and answers between billing1 and a database or service, number 5 is lost
    3481.   7.335s  shop1 has waited for 500ms, and produces "o8" to orders-0
    3486.   7.335s  shop1 gets the acknowledgement of kafka for "o8" (orders-0, offset 0)

@@ -3,7 +3,7 @@ orders-all-published violated: "o8" was never published to orders
   2561. 5.002s  shop1/sharding/replicator/$e gets WriteAck from shop2
   2571. 5.002s  shop1/sharding/Order/497 gets ShardingEnvelope(o8,Place[customer=bob, replyTo=shop1/ask]) from shop1/sharding/Order, starts the entity Order/o8, and sends Place[customer=bob, replyTo=shop1/ask] to shop1/sharding/Order/497/o8  CustomerOrder.java:36
   2638. 5.013s  task 2 of shop1/sharding/Order/497/o8 runs                                            OrderService.java:51
-  2645. 5.013s  shop1 answers c1 with HttpAnswer[status=200, body="placed o8"]
+  2645. 5.013s  shop1 answers c1 with HttpReply[status=200, body="placed o8"]
   3361. 6.847s  db runs "insert into pekko_projection_offset_store ( … ) values ('publisher','placed','1','SEQ','FALSE',1767225606843)" for session 5 of shop1  ShopTransaction.java:26
   3364. 6.850s  db runs "COMMIT" for session 5 of shop1                                               ShopTransaction.java:31
   3488. 7.200s  shop1 crashes

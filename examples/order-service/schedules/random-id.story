@@ -1,6 +1,6 @@
 orders-processed-once violated: "o8" (orders-0, offset 0) was processed twice
   2571.  5.002s  shop1/sharding/Order/497 gets ShardingEnvelope(o8,Place[customer=bob, replyTo=shop1/ask]) from shop1/sharding/Order, starts the entity Order/o8, and sends Place[customer=bob, replyTo=shop1/ask] to shop1/sharding/Order/497/o8  CustomerOrder.java:36
-  2645.  5.013s  shop1 answers c1 with HttpAnswer[status=200, body="placed o8"]
+  2645.  5.013s  shop1 answers c1 with HttpReply[status=200, body="placed o8"]
   3483.  7.335s  shop1 has waited for 500ms, and produces "o8" to orders-0
   3488.  7.335s  shop1 gets the acknowledgement of kafka for "o8" (orders-0, offset 0)
   3855.  8.057s  billing2 fetches "o8" (orders-0, offset 0)

@@ -1,7 +1,7 @@
 orders-all-published violated: "o1" was never published to orders
    5208.  12.009s  shop1/sharding/Order/490 gets ShardingEnvelope(o1,Place[customer=eve, replyTo=shop2/ask]) from shop1/sharding/Order, starts the entity Order/o1, and sends Place[customer=eve, replyTo=shop2/ask] to shop1/sharding/Order/490/o1  CustomerOrder.java:36
    5247.  12.011s  db runs "insert into event_journal (…) values ('FALSE','Order|o1',1,'54108b00-1885-479b-b462-af15fc38222d',1767225612009,'','{"id":"o1","customer":"eve"}',31,'dev.heddle…" for session 4 of shop1, which returns (1)
-   5277.  12.014s  shop2 answers c1 with HttpAnswer[status=200, body="placed o1"]
+   5277.  12.014s  shop2 answers c1 with HttpReply[status=200, body="placed o1"]
    5763.  14.000s  shop2 is upgraded to the new version
    5764.  14.000s  shop3 is upgraded to the new version
    5988.  14.005s  shop1/sharding/Order/490/o1 stops the entity Order/o1

@@ -1,6 +1,6 @@
 each-sale-once violated: database is {pekko_projection_management=[], pekko_projection_offset_store=[[sales, paid, 1, SEQ, false, 1767225626034]], sales=[[Order|1, 100], [Order|1, 100]]}; clients were told [200 paid 1]
   1925. 10.000s  c1 sends POST /orders/1 100 to n2
-  2041. 10.016s  n2 answers c1 with HttpAnswer[status=200, body="paid 1"]
+  2041. 10.016s  n2 answers c1 with HttpReply[status=200, body="paid 1"]
   2205. 11.001s  the request to query eventsByTag paid arrives
   2209. 11.002s  n1 runs "insert into sales" with (Order|1, 100)                                      Sales.java:52
   2213. 11.004s  n1 adds [Order|1, 100] to database sales, and runs "commit"                          Sales.java:75

@@ -8,7 +8,7 @@ all-deposits-count violated: the result of TABLE account is [[1]]; the result of
   77. 1.927s  db blocks "UPDATE account SET balance = 1" for session 2 of n1 behind a lock of session 1 of n1  ClassicMistakes.java:40
   79. 1.928s  db runs "COMMIT" for session 1 of n1                                                    ClassicMistakes.java:42
   80. 1.928s  db runs "UPDATE account SET balance = 1" for session 2 of n1                            ClassicMistakes.java:40
-  83. 1.929s  n1/pool-1-thread-1 wakes n1/HTTP-Dispatcher (line 118), and answers c1 with HttpAnswer[status=200, body=""]  ClassicMistakes.java:43
+  83. 1.929s  n1/pool-1-thread-1 wakes n1/HTTP-Dispatcher (line 118), and answers c1 with HttpReply[status=200, body=""]  ClassicMistakes.java:43
   87. 1.929s  db runs "INSERT INTO deposits VALUES ('r3')" for session 2 of n1                        ClassicMistakes.java:41
   93. 1.930s  db runs "COMMIT" for session 2 of n1                                                    ClassicMistakes.java:42
   It first goes wrong at step 67. Without mistake, that step blocks "SELECT balance FROM account FOR UPDATE" for session 2 of n1 behind a lock of session 1 of n1.

@@ -16,6 +16,6 @@ class IdleTest {
 
     @Test
     void waits() {
-        Heddle.settings().executions(10).check(() -> Scenario.of(node("waiter", n -> new Waiter())));
+        Heddle.settings().executions(10).fuzz(() -> Scenario.of(node("waiter", n -> new Waiter())));
     }
 }

@@ -4,6 +4,6 @@ import org.junit.jupiter.api.Test;
 class NeverComesUpTest {
     @Test
     void starts() {
-        Heddle.settings().executions(10).check(NeverComesUp::scenario);
+        Heddle.settings().executions(10).fuzz(NeverComesUp::scenario);
     }
 }

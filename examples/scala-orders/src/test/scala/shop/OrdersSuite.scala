@@ -21,11 +21,11 @@ class OrdersSuite extends munit.FunSuite {
   }
 
   test("cancelled orders are free") {
-    Heddle.check(() => saga(remembersRefunds = true))
+    Heddle.fuzz(() => saga(remembersRefunds = true))
   }
 
   test("a cancellation that overtakes the charge is found") {
-    val found = intercept[AssertionError](Heddle.check(() => saga(remembersRefunds = false)))
+    val found = intercept[AssertionError](Heddle.fuzz(() => saga(remembersRefunds = false)))
     assert(found.getMessage.startsWith("cancelled-orders-are-free violated by orders, bank"), found.getMessage)
   }
 }

@@ -1,16 +1,16 @@
 package dev.heddle;
 
-import dev.heddle.api.Check;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.Fuzzer;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.runner.check.CheckSettings;
 
 /**
- * Checks scenarios from any test framework, or from a {@code main} method:
+ * Tests scenarios from any test framework, or from a {@code main} method:
  *
  * <pre>{@code
  * @Test
  * void sellsOnlyWhatThereIs() {
- *     Heddle.check(ShopTest::shop);
+ *     Heddle.fuzz(ShopTest::shop);
  * }
  * }</pre>
  */
@@ -24,12 +24,12 @@ public final class Heddle {
      * @throws AssertionError if an invariant is violated. The message contains an explanation, the shortest schedule
      *     found, and the command that replays it.
      */
-    public static void check(ScenarioSupplier scenario) {
-        settings().check(scenario);
+    public static void fuzz(ScenarioSupplier scenario) {
+        settings().fuzz(scenario);
     }
 
-    /** Returns settings to change, as in {@code Heddle.settings().seed(7).faults(CRASH).check(ShopTest::shop)}. */
-    public static Check settings() {
+    /** Returns settings to change, as in {@code Heddle.settings().seed(7).faults(CRASH).fuzz(ShopTest::shop)}. */
+    public static Fuzzer settings() {
         return new CheckSettings();
     }
 }

@@ -2,18 +2,28 @@ package dev.heddle.api;
 
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.schedule.StableText;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that clients send. Each command is a text in schedules and a message to an actor. */
 public interface Commands {
-    /** Returns the text of the next command, or null if there is none. It must depend only on the draws. */
+    /** A function that creates a command, for {@link Scenario#clientsSend}. */
+    @FunctionalInterface
+    interface Generator extends Function<RandomSource, Object> {}
+
+    /** A function that creates a command with a reply address, for {@link Scenario#clientsAsk}. */
+    @FunctionalInterface
+    interface AskGenerator extends BiFunction<RandomSource, Client, Object> {}
+
+    /** Returns the text of the next command, or null if there is none. It must depend only on the random source. */
     @Nullable
-    String next(Draws draws);
+    String next(RandomSource random);
 
     /**
      * Returns the message for the text of a command.
      *
-     * @param client the address for answers, which are recorded
+     * @param client the address for replies, which are recorded
      * @throws IllegalArgumentException if there is no such command; its message is shown to the user
      */
     Object message(String text, Client client);
@@ -44,8 +54,9 @@ public interface Commands {
     }
 
     /**
-     * Returns the text of a command that a healthy system always answers, or null if there is none. At the fair end of
-     * an execution ({@link Scenario#settles}), it is sent to one node after the other while nothing else is pending.
+     * Returns the text of a command that a healthy system always answers, or null if there is none. At the recovery
+     * phase of an execution ({@link Scenario#recoversWithin}), it is sent to one node after the other while nothing
+     * else is pending.
      *
      * @param count the number of probes already sent
      */
@@ -54,7 +65,7 @@ public interface Commands {
     }
 
     /**
-     * Returns the text of an answer in the clients' history. By default it is made like the text of a message in
+     * Returns the text of a reply in the clients' history. By default it is made like the text of a message in
      * schedules.
      */
     default String response(Object message) {
@@ -62,12 +73,12 @@ public interface Commands {
     }
 
     /**
-     * Returns true if a client should send its next commands to the node that gave this answer, as it would to a
+     * Returns true if a client should send its next commands to the node that gave this reply, as it would to a
      * leader. False by default.
      *
-     * @param answer the text made by {@link #response}
+     * @param reply the text made by {@link #response}
      */
-    default boolean serves(String answer) {
+    default boolean serves(String reply) {
         return false;
     }
 }

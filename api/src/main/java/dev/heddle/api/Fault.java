@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /** A fault that a system may have to {@linkplain Scenario#tolerates tolerate}. docs/faults.md has the details. */
 public enum Fault {
     /**
-     * A node crashes, and restarts later. With {@code weight("recover", 0)}, it stays down until the {@linkplain
-     * Scenario#settles fair end}.
+     * A node crashes, and restarts later. With {@code weight(EventKind.RECOVER, 0)}, it stays down until the
+     * {@linkplain Scenario#recoversWithin recovery phase}.
      */
     CRASH,
     /** Several nodes crash at the same moment. Needs {@link #CRASH}. */
@@ -20,7 +20,7 @@ public enum Fault {
     SHUTDOWN,
     /**
      * The nodes restart with a new version one after another, and sometimes with the old one again, unless
-     * {@code weight("roll-back", 0)} is set. {@link Scenario#upgradesFrom} switches it on.
+     * {@code weight(EventKind.ROLL_BACK, 0)} is set. {@link ProcessScenario#upgradesFrom} switches it on.
      */
     UPGRADE,
     /** A node does nothing for up to a minute, as in a long garbage collection. Needs simulated time. */
@@ -44,7 +44,7 @@ public enum Fault {
     /** An actor throws an exception instead of handling a message. */
     EXCEPTION,
     /**
-     * An operation on a file or a {@link Disk} fails, the disk is full, or a crash tears the last record of a {@code
+     * An operation on a file or a {@code Disk} fails, the disk is full, or a crash tears the last record of a {@code
      * Disk}.
      */
     STORAGE,

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The HTTP client of a {@link Session}. It keeps cookies, opens a connection for each request, and neither retries nor
  * follows redirects. Properties see each request as a command such as {@code POST /orders {"item":7}}, and its
- * {@link HttpAnswer}.
+ * {@link HttpReply}.
  */
 public interface HttpSession {
     /** Sets a header for all later requests, and returns this client. */
@@ -23,25 +23,30 @@ public interface HttpSession {
      * @param body a string, which is sent as it is; a map, a list or a record, which is sent as JSON; or null for none
      * @throws IOException if the connection fails or times out
      */
-    HttpAnswer send(String method, String path, @Nullable Object body) throws IOException;
+    default HttpReply send(String method, String path, @Nullable Object body) throws IOException {
+        return sendText(method, path, body == null ? "" : body instanceof String text ? text : JsonBodies.write(body));
+    }
 
-    default HttpAnswer get(String path) throws IOException {
+    /** Sends a request whose body, which may be empty, is not converted; see {@link #send}. */
+    HttpReply sendText(String method, String path, String body) throws IOException;
+
+    default HttpReply get(String path) throws IOException {
         return send("GET", path, null);
     }
 
-    default HttpAnswer post(String path) throws IOException {
+    default HttpReply post(String path) throws IOException {
         return send("POST", path, null);
     }
 
-    default HttpAnswer post(String path, Object body) throws IOException {
+    default HttpReply post(String path, Object body) throws IOException {
         return send("POST", path, body);
     }
 
-    default HttpAnswer put(String path, Object body) throws IOException {
+    default HttpReply put(String path, Object body) throws IOException {
         return send("PUT", path, body);
     }
 
-    default HttpAnswer delete(String path) throws IOException {
+    default HttpReply delete(String path) throws IOException {
         return send("DELETE", path, null);
     }
 }

@@ -1,7 +1,5 @@
 package dev.heddle.api;
 
-import dev.heddle.api.internal.ChildActor;
-
 /**
  * A node of a scenario: a {@linkplain Scenario#process process}, or an actor from {@code Actors.node}.
  *
@@ -19,6 +17,17 @@ public interface NodeSpec<S> {
      *     a process, the whole path of an actor, such as {@code /user/shop}
      */
     default NodeSpec<S> child(String path) {
-        return new ChildActor<>(name(), path.replaceFirst("^/", ""));
+        return new Child<>(name(), path.replaceFirst("^/", ""));
     }
+
+    /** A node that is a top-level actor. */
+    interface Actor<S> extends NodeSpec<S> {}
+
+    /**
+     * An actor within a node, as the receiver of commands.
+     *
+     * @param name the name of the node
+     * @param path the path of the actor, without its first slash
+     */
+    record Child<S>(String name, String path) implements NodeSpec<S> {}
 }

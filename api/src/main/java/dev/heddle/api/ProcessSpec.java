@@ -1,24 +1,28 @@
 package dev.heddle.api;
 
-import dev.heddle.api.internal.ProcessSettings;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A node that is a process. Created by {@code Scenario.process} and {@link Scenario#server}. The methods return changed
- * copies.
+ * A node that is a process. Created by {@code Scenario.process} and {@link Scenario#server}. Each method changes this
+ * object and returns it.
  */
 public final class ProcessSpec implements NodeSpec<Object> {
     private final String name;
-    private final ProcessSettings settings;
+    final Settings settings;
 
     ProcessSpec(String name, String... arguments) {
-        this(name, new ProcessSettings());
+        this(name, new Settings());
         settings.arguments.addAll(List.of(arguments));
     }
 
-    private ProcessSpec(String name, ProcessSettings settings) {
+    private ProcessSpec(String name, Settings settings) {
         this.name = Objects.requireNonNull(name, "name");
         this.settings = settings;
     }
@@ -31,17 +35,17 @@ public final class ProcessSpec implements NodeSpec<Object> {
 
     /** Sets a system property, as {@code java -Dname=value} does. Such properties override {@code application.conf}. */
     public ProcessSpec property(String key, String value) {
-        return with(copy -> copy.properties.put(key, Objects.requireNonNull(value, key)));
+        return with(own -> own.properties.put(key, Objects.requireNonNull(value, key)));
     }
 
     /** Sets an environment variable. */
     public ProcessSpec env(String variable, String value) {
-        return with(copy -> copy.environment.put(variable, Objects.requireNonNull(value, variable)));
+        return with(own -> own.environment.put(variable, Objects.requireNonNull(value, variable)));
     }
 
     /** Writes a simulated file, such as a server's configuration, before each start of the process. */
     public ProcessSpec file(String path, String text) {
-        return with(copy -> copy.files.put(path, Objects.requireNonNull(text, path)));
+        return with(own -> own.files.put(path, Objects.requireNonNull(text, path)));
     }
 
     /**
@@ -49,21 +53,21 @@ public final class ProcessSpec implements NodeSpec<Object> {
      * process's host names, and all processes of the scenario trust it.
      */
     public ProcessSpec keyStore(String path, String password) {
-        return with(copy -> copy.keyStores.put(path, Objects.requireNonNull(password, "password")));
+        return with(own -> own.keyStores.put(path, Objects.requireNonNull(password, "password")));
     }
 
     /** Adds a host name under which other processes reach this one, such as {@code zk.example.com}. */
     public ProcessSpec host(String hostName) {
-        return with(copy -> copy.hosts.add(Objects.requireNonNull(hostName, "hostName")));
+        return with(own -> own.hosts.add(Objects.requireNonNull(hostName, "hostName")));
     }
 
     /**
      * Lets the process begin with an old version, which gets the same arguments, properties and environment; see
-     * {@link Scenario#upgradesFrom}.
+     * {@link ProcessScenario#upgradesFrom}.
      */
     @Experimental
-    public ProcessSpec upgradedFrom(Program old) {
-        return with(copy -> copy.old = Objects.requireNonNull(old, "old"));
+    public ProcessSpec upgradesFrom(Program old) {
+        return with(own -> own.old = Objects.requireNonNull(old, "old"));
     }
 
     /** Returns a service's node with a name that is not taken, or any other process unchanged. */
@@ -75,14 +79,48 @@ public final class ProcessSpec implements NodeSpec<Object> {
         return free.equals(name) ? this : new ProcessSpec(free, settings);
     }
 
-    ProcessSpec with(Consumer<ProcessSettings> change) {
-        ProcessSettings copy = settings.copy();
-        change.accept(copy);
-        return new ProcessSpec(name, copy);
+    ProcessSpec with(Consumer<Settings> change) {
+        change.accept(settings);
+        return this;
     }
 
     @Override
     public String toString() {
         return name;
+    }
+
+    /** The description of a process. It is public only so that Heddle can read it. */
+    @Experimental
+    public static final class Settings {
+        public final Map<String, String> properties = new TreeMap<>();
+        public final Map<String, String> environment = new TreeMap<>();
+        /** The texts of the files that the machine has from the beginning, by their paths. */
+        public final Map<String, String> files = new TreeMap<>();
+        /** The host names of the machine, other than the name of its node. */
+        public final List<String> hosts = new ArrayList<>();
+        public final List<String> arguments = new ArrayList<>();
+        /** The program, or null if the process has the scenario's classpath. */
+        public @Nullable Program program;
+        /** The version that runs until the node is upgraded, or null if there is only one. */
+        public @Nullable Program old;
+        /** The code that starts the process, or null for the main method of the {@link #program}. */
+        public ApplicationMain.@Nullable WithArguments main;
+        public boolean server;
+        /** The code of a client, whose machine counts as a server; null for other processes. */
+        public Session.@Nullable Code client;
+        /** The passwords of the key stores that the machine has from the beginning, by their paths. */
+        public final Map<String, String> keyStores = new TreeMap<>();
+        /** The unresolved address of a server that is a service, or null. */
+        public @Nullable InetSocketAddress service;
+        /** Heddle's own code within a ready-made server, or null. */
+        public @Nullable Companion companion;
+
+        /** The part of a ready-made server that knows when the server is ready, and carries out clients' commands. */
+        public interface Companion {
+            boolean isReady();
+
+            /** Runs a command in the server's process, and passes on its reply later. An exception is an error. */
+            void execute(Object command, Consumer<Object> answer);
+        }
     }
 }

@@ -1,14 +1,9 @@
 package dev.heddle.api;
 
-import dev.heddle.api.internal.AcknowledgedCommands;
-import dev.heddle.api.internal.Availability;
-import dev.heddle.api.internal.DefinedProperty;
-import dev.heddle.api.internal.KeptAnswer;
-import dev.heddle.api.internal.ModelProperty;
-import dev.heddle.api.internal.ModelSpec;
-import dev.heddle.invariants.GeneralInvariants;
-import dev.heddle.invariants.linearizability.Linearizability;
+import dev.heddle.api.PropertySpec.Simple;
+import dev.heddle.api.PropertySpec.Within;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -17,20 +12,31 @@ import java.util.function.Predicate;
  * A ready-made property, to pass to {@link Scenario#check}. {@code Actors} has those of clusters. Only these factories
  * may implement this interface.
  *
- * <p>All times are virtual. A property with a time gives every execution a {@linkplain Scenario#settles fair end}, and
- * its factory throws an {@link IllegalArgumentException} if that time is negative or too long: 12 days are always
- * allowed. An answer is an <i>error</i> if it is an HTTP status from 500 on, an exception, or an actor library's
+ * <p>All times are virtual. A property with a time gives every execution a {@linkplain Scenario#recoversWithin recovery
+ * phase}, and its factory throws an {@link IllegalArgumentException} if that time is negative or too long: 12 days are
+ * always allowed. A reply is an <i>error</i> if it is an HTTP status from 500 on, an exception, or an actor library's
  * failure with an exception.
  */
-public interface Property {
+public interface Property extends ActorScenario.ActorProperty, ProcessScenario.ProcessProperty {
+    /** The properties that are checked unless they are skipped. docs/invariants.md describes them. */
+    enum BuiltIn {
+        NO_UNCAUGHT_EXCEPTION, NO_DEADLOCK, NO_DATA_RACE, NO_CHANGED_MESSAGE, ONE_SINGLETON, ONE_ENTITY;
+
+        /** Returns the name on the command line, such as {@code no-deadlock}. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
     /**
      * Returns {@code no-progress}: every command of a client is answered. It is checked in executions without faults.
-     * An error counts as an answer, but if all answers are errors, the search reports the property as not checked.
+     * An error counts as a reply, but if all replies are errors, the search reports the property as not checked.
      *
-     * @param within the time that the last answer may take
+     * @param within the time that the last reply may take
      */
-    static Property answersEachCommand(Duration within) {
-        return DefinedProperty.within(within, scenario -> GeneralInvariants.eachCommandAnswered());
+    static Property repliesToEachCommand(Duration within) {
+        return new Within(within, Simple.REPLIES_TO_EACH_COMMAND);
     }
 
     /**
@@ -39,39 +45,33 @@ public interface Property {
      * @param within the time that the system needs to recover and to answer
      * @param command makes a command that a healthy system answers
      */
-    static Property answersAgain(Duration within, Function<Draws, ?> command) {
-        return answersAgain(within, (rng, client) -> command.apply(rng));
+    static Property repliesAgain(Duration within, Function<RandomSource, ?> command) {
+        return repliesAgain(within, (rng, client) -> command.apply(rng));
     }
 
-    /** Like {@link #answersAgain(Duration, Function)}, for a command that contains a reply address. */
-    static Property answersAgain(Duration within, BiFunction<Draws, Client, ?> command) {
-        return DefinedProperty.within(within, scenario -> {
-            scenario.clientCommands().probe(command);
-            return GeneralInvariants.noProgress(answer -> true);
-        });
+    /** Like {@link #repliesAgain(Duration, Function)}, for a command that contains a reply address. */
+    static Property repliesAgain(Duration within, BiFunction<RandomSource, Client, ?> command) {
+        return new Within(within, new PropertySpec.RepliesAgain(command));
     }
 
     /**
      * Returns {@code available}: after all faults have ended, each distinct command of the execution is sent again, and
-     * must be answered, and not with an error. So every command must have an answer, and be harmless to repeat. A
+     * must be answered, and not with an error. So every command must have a reply, and be harmless to repeat. A
      * cluster whose majority is healthy must also run its singletons.
      *
-     * @param within the time that the system needs to recover from a fault, and that an answer may take
+     * @param within the time that the system needs to recover from a fault, and that a reply may take
      */
     static Property staysAvailable(Duration within) {
-        return DefinedProperty.within(
-                within.multipliedBy(2), scenario -> new Availability(scenario, within, answer -> !answer.error()));
+        return new Within(within.multipliedBy(2), new PropertySpec.Available(within, null));
     }
 
     /**
-     * Like {@link #staysAvailable(Duration)}, with your own choice of the answers that count.
+     * Like {@link #staysAvailable(Duration)}, with your own choice of the replies that count.
      *
-     * @param serves gets an answer, such as an {@link HttpAnswer}, and returns true if the command was served
+     * @param serves gets a reply, such as an {@link HttpReply}, and returns true if the command was served
      */
     static Property staysAvailable(Duration within, Predicate<Object> serves) {
-        return DefinedProperty.within(within.multipliedBy(2), scenario -> new Availability(scenario, within,
-                answer -> KeptAnswer.isAbsent(answer.reply()) ? !answer.error()
-                        : serves.test(KeptAnswer.in(answer.reply()))));
+        return new Within(within.multipliedBy(2), new PropertySpec.Available(within, serves));
     }
 
     /**
@@ -81,8 +81,7 @@ public interface Property {
      * @param within the time that the system needs to recover; the queries then get the same time again
      */
     static Property acknowledgedCommandsSurvive(Duration within, ReadBack.Acknowledgements acknowledgements) {
-        return DefinedProperty.within(
-                within.multipliedBy(2), scenario -> AcknowledgedCommands.in(scenario, acknowledgements));
+        return new Within(within.multipliedBy(2), new PropertySpec.CommandsSurvive(acknowledgements));
     }
 
     /**
@@ -92,7 +91,7 @@ public interface Property {
      * @param initial the state of the data before the first command, of an immutable type with {@code equals}
      */
     static <S> Linearizable linearizable(S initial, SequentialModel<S> model) {
-        return new ModelProperty(scenario -> Linearizability.of(new ModelSpec<>(scenario, initial, model)));
+        return new PropertySpec.Model<>(initial, model);
     }
 
     /**
@@ -109,44 +108,43 @@ public interface Property {
         if (allowed < 0) {
             throw new IllegalArgumentException("noLeaks: the allowed number must not be negative, was " + allowed);
         }
-        return DefinedProperty.within(within, scenario -> GeneralInvariants.noLeaks(allowed));
+        return new Within(within, new PropertySpec.LeakLimit(allowed));
     }
 
     /** Returns {@code no-dead-letters}: no message is sent to an actor that has stopped or never existed. */
     static Property noDeadLetters() {
-        return DefinedProperty.of(GeneralInvariants.noDeadLetters());
+        return Simple.NO_DEAD_LETTERS;
     }
 
     /** Returns {@code no-unhandled-messages}: every actor handles the messages that it receives. */
     static Property noUnhandledMessages() {
-        return DefinedProperty.of(GeneralInvariants.noUnhandledMessages());
+        return Simple.NO_UNHANDLED_MESSAGES;
     }
 
     /**
      * Returns {@code answers-are-durable}: if a handler persists events and answers a client, those events are not
      * lost.
      */
-    static Property answersAreDurable() {
-        return DefinedProperty.of(GeneralInvariants.answersAreDurable());
+    static Property repliesAreDurable() {
+        return Simple.REPLIES_ARE_DURABLE;
     }
 
     /**
      * Returns {@code state-survives-restart}: a node's persistent actor recovers the state that it had before a crash.
-     * Needs nodes that are actors.
      */
-    static Property stateSurvivesRestart() {
-        return DefinedProperty.of(GeneralInvariants.stateSurvivesRestart());
+    static ActorScenario.ActorProperty stateSurvivesRestart() {
+        return Simple.STATE_SURVIVES_RESTART;
     }
 
-    /** The property {@code linearizability}. Its methods return changed copies. */
+    /** The property {@code linearizability}. Each method changes this object and returns it. */
     interface Linearizable extends Property {
         /**
-         * Declares the answers that are not the result of their command. The model does not get them.
+         * Declares the replies that are not the result of their command. The model does not get them.
          *
-         * @param refusal accepts the answers which say that the command had no effect
-         * @param unknown accepts the answers which leave its effect open, such as a timeout
+         * @param refusal accepts the replies which say that the command had no effect
+         * @param unknown accepts the replies which leave its effect open, such as a timeout
          */
-        Linearizable withAnswers(Predicate<Object> refusal, Predicate<Object> unknown);
+        Linearizable withReplies(Predicate<Object> refusal, Predicate<Object> unknown);
 
         /** Declares the commands that change nothing, which makes the check faster. */
         Linearizable withReads(Predicate<Object> reads);

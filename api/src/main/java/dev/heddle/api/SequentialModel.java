@@ -3,7 +3,7 @@ package dev.heddle.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effect and the answer of each command on a single copy of the data.
+ * The effect and the reply of each command on a single copy of the data.
  *
  * @param <S> the state of the data: immutable, with {@code equals} and {@code hashCode}
  */
@@ -13,9 +13,9 @@ public interface SequentialModel<S> {
      * Performs a command.
      *
      * @param command the message that the client sent
-     * @param answer the object that the client got, or null if it is unknown and any answer is right
-     * @return the state afterwards, or null if the answer is wrong in this state
+     * @param reply the object that the client got, or null if it is unknown and any reply is right
+     * @return the state afterwards, or null if the reply is wrong in this state
      */
     @Nullable
-    S step(S state, Object command, @Nullable Object answer);
+    S step(S state, Object command, @Nullable Object reply);
 }

@@ -5,14 +5,15 @@ import java.util.List;
 
 /**
  * A service outside of the application, such as a database or a payment provider. All nodes share it, and its state
- * survives crashes. Add it to a scenario with {@link Scenario#uses}.
+ * survives crashes. Add it to a scenario with {@link ProcessScenario#uses}.
  *
- * <p>The package {@code dev.heddle.api.service} has services for HTTP and SQL. They are built on this interface, and so
- * is {@link StandIn}.
+ * <p>{@code HttpService}, {@code H2Database}, {@code Postgres}, {@code Kafka} and {@link Fake} implement it.
  *
  * @param <S> the state that properties read with {@link States#of(Service)}
  */
 public interface Service<S> {
+    /** A service without servers, which nodes call through Java methods. Actors can use it as well as processes. */
+    interface Embedded<S> extends Service<S> {}
 
     /** Begins an execution: creates a new state, and lets the nodes reach the service. */
     void start(ServiceContext context);
@@ -26,7 +27,7 @@ public interface Service<S> {
     }
 
     /**
-     * Describes the node of a service, for {@link #servers}. It is a server with the scenario's class path, and is
+     * Describes the node of a service, for {@link #servers}. It is a server with the scenario's classpath, and is
      * named after its host. Each write on its connections is a call that {@link Fault#SERVICE} and {@link
      * Fault#SLOW_SERVICE} can hit.
      *

@@ -1,13 +1,15 @@
 package dev.heddle.api;
 
+import java.lang.reflect.Method;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The network between the nodes and a {@link Service} that they call through Java methods instead of TCP. */
 @Experimental
 public interface ServiceContext {
 
     /**
-     * Sends a request or an answer between the node whose code is running and the service. The stage completes in a
+     * Sends a request or a reply between the node whose code is running and the service. The stage completes in a
      * later step of that node, and never if the node crashes first. The fault {@code slow-service} delays the stage,
      * and the fault {@code service} fails it.
      *
@@ -17,4 +19,11 @@ public interface ServiceContext {
 
     /** Runs code when the node whose code is running crashes, for example to end its session. */
     void onCrash(Runnable cleanup);
+
+    /**
+     * Calls a method of a service's state without preemption. If the result is a {@code CompletionStage} or a Scala
+     * {@code Future}, it is {@linkplain #transmit transmitted}.
+     */
+    @Nullable
+    Object invoke(Service<?> service, Method method, Object[] arguments) throws Throwable;
 }

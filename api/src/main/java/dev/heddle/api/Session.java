@@ -3,10 +3,10 @@ package dev.heddle.api;
 import java.util.concurrent.Callable;
 
 /**
- * One run of a {@linkplain Scenario#client client's code}. The schedule records its start and the seed of its draws.
- * {@link #number} counts the sessions of the execution.
+ * One run of a {@linkplain ProcessScenario#client client's code}. The schedule records its start and the seed of its
+ * random values. {@link #number} counts the sessions of the execution.
  */
-public interface Session extends Draws {
+public interface Session extends RandomSource {
     /** The code of a client. It may block, and may use any library. */
     @FunctionalInterface
     interface Code {
@@ -31,7 +31,7 @@ public interface Session extends Draws {
     HttpSession http(String url);
 
     /**
-     * Runs a call of any client library, and lets properties see it as a command with its answer. An exception is an
+     * Runs a call of any client library, and lets properties see it as a command with its reply. An exception is an
      * error, whose effect is unknown. {@link HttpSession} does this by itself.
      *
      * @param request describes the call, such as {@code new Put("k", 7)}

@@ -2,15 +2,15 @@ package dev.heddle.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.api.internal.Definition;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 class ProcessScenarioTest {
-    private final Scenario scenario = Scenario.processes(2, () -> {});
+    private final ProcessScenario scenario = Scenario.processes(2, () -> {});
 
     private static void assertRefused(String message, Executable change) {
         assertEquals(message, assertThrows(IllegalArgumentException.class, change).getMessage());
@@ -18,7 +18,8 @@ class ProcessScenarioTest {
 
     @Test
     void theMachinesOfClientsFollowTheApplication() {
-        assertEquals(List.of("n1", "n2", "shopper"), Definition.of(scenario.client("shopper", session -> {})).nodes());
+        assertEquals(List.of("n1", "n2", "shopper"),
+                ScenarioSpec.of(scenario.client("shopper", session -> {})).nodeNames());
     }
 
     @Test
@@ -35,8 +36,36 @@ class ProcessScenarioTest {
     }
 
     @Test
-    void theFairEndLastsUntilTheLatestDeadline() {
-        scenario.settles(Duration.ofSeconds(5)).eventually("done", Duration.ofSeconds(9), states -> true);
-        assertEquals(Duration.ofSeconds(9), Definition.of(scenario).fairEnd());
+    void aCallWhoseResultIsIgnoredHasItsEffect() {
+        Program old = Program.fromMaven("shop.Main", "com.example:shop:1");
+        ProcessSpec app = Scenario.process("app", arguments -> {}).upgradesFrom(old);
+        Scenario own = Scenario.processes(app);
+        Property.Linearizable model = Property.linearizable(0, (state, command, reply) -> state);
+
+        own.check(model);
+        app.env("ROLE", "backend");
+        old.beforeScenarioClassPath();
+        model.withBound(7);
+
+        ProcessSpec.Settings settings = ScenarioSpec.settingsOf(ScenarioSpec.of(own).nodes().get(0));
+        assertEquals(Map.of("ROLE", "backend"), settings.environment);
+        assertTrue(settings.old.sources().beforeScenario());
+        assertEquals(7, ((PropertySpec.Model<?>) ScenarioSpec.of(own).properties.get(0)).bound);
+    }
+
+    @Test
+    void servicesOnOneHostGetDistinctNodes() {
+        scenario.uses(Service.node("db.example.com", 1, () -> {}), Service.node("db.example.com", 2, () -> {}));
+        assertEquals(List.of("n1", "n2", "db", "db-2"), ScenarioSpec.of(scenario).nodeNames());
+    }
+
+    @Test
+    void aFakeBelongsToTheScenarioWhoseMethodCreatesIt() {
+        Scenario.fake(AutoCloseable.class, () -> () -> {});
+        ScenarioSpec spec = ScenarioSpec.ofMethod(() -> {
+            Scenario.fake(Runnable.class, () -> () -> {});
+            return scenario;
+        });
+        assertEquals("[Runnable]", spec.services.toString());
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** The message for a missing scenario class, with the most similar scenario of the class path. */
 final class NearestNames {
-    private static final String SCENARIO = ")Ldev/heddle/api/Scenario;";
+    private static final String SCENARIO = ".*\\)Ldev/heddle/api/(Actor|Process)?Scenario;";
 
     private NearestNames() {}
 
@@ -38,7 +38,7 @@ final class NearestNames {
             return false;
         }
         try {
-            ClassFile file = ClassFile.read(bytes, text -> text.endsWith(SCENARIO));
+            ClassFile file = ClassFile.read(bytes, text -> text.matches(SCENARIO));
             return file.mentionsMarker() || isScenario(file.superclass(), classPath);
         } catch (IllegalArgumentException compiledForNewerJava) {
             return false;

@@ -32,8 +32,8 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
  */
 final class PlatformEngine implements TestFramework {
     /** The engines that only run the tests of other frameworks. */
-    private static final Set<String> INDIRECT =
-            Set.of("heddle", "junit-vintage", "junit-platform-suite", "scalatest", "specs2", "testng");
+    private static final Set<String> INDIRECT = Set.of(
+            "heddle", "heddle-scenarios", "junit-vintage", "junit-platform-suite", "scalatest", "specs2", "testng");
 
     /** The number of segments that the id of a test class has: the engine and the class. */
     private static final int CLASS_SEGMENTS = 2;

@@ -2,19 +2,21 @@ package dev.heddle.system;
 
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.Program;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.ProcessSettings;
-import dev.heddle.api.internal.command.Addresses;
-import dev.heddle.api.internal.command.Translation;
+import dev.heddle.api.ScenarioSpec;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
+import dev.heddle.system.codec.Addresses;
+import dev.heddle.system.codec.Translation;
+import dev.heddle.system.definition.Definition;
+import dev.heddle.system.definition.ProgramPaths;
 import dev.heddle.system.process.Installation;
 import dev.heddle.system.process.NodeVersions;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,19 +58,21 @@ final class Installations {
     }
 
     private Installation of(NodeSpec<?> node, Program program) {
-        boolean server = ProcessSettings.isServer(node);
+        boolean server = ScenarioSpec.isServer(node);
         try {
             return program == null
                     ? own
-                    : programs.computeIfAbsent(List.of(program, server), unknown -> install(program, server));
+                    : programs.computeIfAbsent(List.of(program.mainClass(), program.sources(), server),
+                            unknown -> install(program, server));
         } catch (LoadingException e) {
             throw new IllegalArgumentException("the program of " + node.name() + ": " + e.getMessage(), e);
         }
     }
 
     private Installation install(Program program, boolean server) {
+        List<Path> classPath = ProgramPaths.of(program);
         TargetClassPath classes = SimulatedJvm.outside(
-                () -> TargetClassPath.ofProgram(scenario.loader(), program.classPath(), program.mainClass(), server));
+                () -> TargetClassPath.ofProgram(scenario.loader(), classPath, program.mainClass(), server));
         Method main = SimulatedJvm.outside(() -> mainMethod(classes, program.mainClass()));
         Plugin plugin = Plugin.of(classes);
         if (plugin.addresses() != Addresses.NONE) {

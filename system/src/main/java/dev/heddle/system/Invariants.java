@@ -2,8 +2,8 @@ package dev.heddle.system;
 
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.internal.DefinedProperty;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.system.property.DefinedProperty;
 import java.util.List;
 
 /** The bridge from the engine's {@link Invariant}s, which are not stable, to the properties of the API. */

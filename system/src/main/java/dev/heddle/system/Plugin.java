@@ -1,12 +1,12 @@
 package dev.heddle.system;
 
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.command.Addresses;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.loading.TargetClassPath;
+import dev.heddle.system.codec.Addresses;
+import dev.heddle.system.definition.Definition;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.process.ProcessPlugin;
 import dev.heddle.system.scenario.DefinedScenario;

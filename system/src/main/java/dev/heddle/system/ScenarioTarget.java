@@ -1,8 +1,6 @@
 package dev.heddle.system;
 
 import dev.heddle.api.Commands;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.Hooks;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Cluster;
@@ -14,8 +12,11 @@ import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.system.definition.Definition;
 import dev.heddle.system.process.NodeVersions;
 import dev.heddle.system.process.ProcessSystem;
+import dev.heddle.system.property.ReadyCondition;
+import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +60,7 @@ final class ScenarioTarget implements Target {
 
     private Stream<Invariant> invariants(boolean skipped) {
         return GeneralInvariants.addedTo(definition.invariants).stream()
-                .filter(invariant -> definition.skipped.contains(invariant.id()) == skipped);
+                .filter(invariant -> definition.spec.skipped.contains(invariant.id()) == skipped);
     }
 
     @Override
@@ -74,12 +75,12 @@ final class ScenarioTarget implements Target {
 
     @Override
     public int clients() {
-        return definition.clients;
+        return definition.spec.clients;
     }
 
     @Override
     public Set<FaultKind> faults() {
-        return Faults.with(definition.tolerates);
+        return Faults.with(definition.faults());
     }
 
     @Override
@@ -99,8 +100,8 @@ final class ScenarioTarget implements Target {
 
     @Override
     public Predicate<Cluster> newReadiness() {
-        Predicate<Cluster> ready = definition.newReadiness();
-        return ready == null ? null : cluster -> Hooks.call("readyWhen", () -> ready.test(cluster));
+        Predicate<Cluster> ready = new ReadyCondition(definition);
+        return definition.spec.ready == null ? null : cluster -> Hooks.call("readyWhen", () -> ready.test(cluster));
     }
 
     @Override

@@ -1,11 +1,9 @@
 package dev.heddle.system;
 
+import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.ScenarioSpec;
 import dev.heddle.api.Setup;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.Hooks;
-import dev.heddle.api.internal.ScenarioMethods;
-import dev.heddle.api.internal.ScenarioSetup;
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.CauseChain;
@@ -19,6 +17,11 @@ import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticState;
 import dev.heddle.loading.TargetClassPath;
+import dev.heddle.system.definition.Definition;
+import dev.heddle.system.definition.ScenarioMethods;
+import dev.heddle.system.definition.ScenarioSetup;
+import dev.heddle.system.property.PropertyCompiler;
+import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -43,6 +46,10 @@ public final class ScenarioTargets implements TargetFactory {
     private final Plugin plugin;
     private final String name;
     private ScenarioSetup declared;
+
+    private enum Remoting {
+        FAST, REAL
+    }
 
     /**
      * Finds the scenario of a class.
@@ -111,11 +118,7 @@ public final class ScenarioTargets implements TargetFactory {
     }
 
     private Target create(ScenarioSetup setup, StaticState statics) {
-        Scenario scenario = Definition.collectStandIns(() -> define(setup));
-        if (scenario == null) {
-            throw new IllegalArgumentException(name + " returned null; return Scenario.of(…)");
-        }
-        Definition definition = Definition.of(scenario);
+        Definition definition = PropertyCompiler.define(ScenarioSpec.ofMethod(() -> define(setup)));
         Target target = new ScenarioTarget(new DefinedScenario(definition, type.getClassLoader(), statics), plugin);
         WorldOptions.checkNames(target.nodes());
         // Refuses an invalid weight, share or clock skew.
@@ -131,7 +134,7 @@ public final class ScenarioTargets implements TargetFactory {
                 .toList();
         Set<String> seen = new HashSet<>();
         for (Invariant invariant : scenario.invariants) {
-            // Both answersEachCommand and answersAgain report their violations under this id.
+            // Both repliesToEachCommand and repliesAgain report their violations under this id.
             if (!seen.add(invariant.id()) && !invariant.id().equals("no-progress")) {
                 throw new IllegalArgumentException(
                         "two properties are named '" + invariant.id() + "'; give each its own name");
@@ -140,13 +143,13 @@ public final class ScenarioTargets implements TargetFactory {
         for (Invariant invariant : scenario.optional) {
             if (invariant.within() != null && invariant.within().compareTo(scenario.fairEnd()) > 0) {
                 throw new IllegalArgumentException("the property '" + invariant.id() + "' needs a longer fair end than"
-                        + " the scenario has; add settles(…) with its deadline, or pass it to check");
+                        + " the scenario has; add recoversWithin(…) with its deadline, or pass it to check");
             }
         }
-        for (String skipped : scenario.skipped) {
+        for (String skipped : scenario.spec.skipped) {
             if (!ids.contains(skipped)) {
                 throw new IllegalArgumentException(
-                        "skipInvariants: unknown invariant '" + skipped + "'" + Likeness.hint(skipped, ids));
+                        "skipProperties: unknown invariant '" + skipped + "'" + Likeness.hint(skipped, ids));
             }
         }
     }
@@ -158,8 +161,11 @@ public final class ScenarioTargets implements TargetFactory {
                     .map(parameter -> parameter == Setup.class ? setup : newInstance())
                     .toArray();
             Scenario scenario = (Scenario) method.invoke(instance, arguments);
-            if (scenario != null) {
-                Definition.of(scenario).apply(setup);
+            if (scenario == null) {
+                throw new IllegalArgumentException(name + " returned null; return Scenario.of(…)");
+            } else if (scenario instanceof ProcessScenario processes && setup.option("remoting",
+                    "Heddle's fast transport, or Akka's own on the simulated TCP", Remoting.FAST) == Remoting.REAL) {
+                processes.realRemoting();
             }
             return scenario;
         } catch (InvocationTargetException e) {

@@ -1,17 +1,17 @@
 package dev.heddle.system;
 
 import dev.heddle.api.Commands;
-import dev.heddle.api.internal.ClientCommands;
-import dev.heddle.api.internal.Hooks;
-import dev.heddle.api.internal.RandomDraws;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.strategy.Workload;
+import dev.heddle.system.command.ClientCommands;
+import dev.heddle.system.command.SeededSource;
+import dev.heddle.system.reflection.Hooks;
 
 /** A scenario's commands as a workload of the engine. */
 record ScenarioWorkload(Commands commands, ClientCommands clients) implements Workload {
     @Override
     public Draw next(int count, Rng rng) {
-        return Hooks.call("Commands.next", () -> clients.next(new RandomDraws(rng, count)));
+        return Hooks.call("Commands.next", () -> clients.next(new SeededSource(rng, count)));
     }
 
     @Override

@@ -7,14 +7,14 @@ import dev.heddle.akka.process.ActorDeployment;
 import dev.heddle.akka.process.ScenarioSettings;
 import dev.heddle.akka.process.TestHost;
 import dev.heddle.akka.shared.SharedSystem;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.command.Addresses;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.cluster.OneAtATime;
+import dev.heddle.system.codec.Addresses;
+import dev.heddle.system.definition.Definition;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.util.function.Function;
@@ -30,7 +30,7 @@ public final class ActorPlugin implements Plugin {
 
     @Override
     public Function<World, TargetSystem> prepareActors(DefinedScenario scenario) {
-        Config config = read(() -> ScenarioSettings.ofSharedSystem(scenario.definition(), scenario.loader()));
+        Config config = read(() -> ScenarioSettings.ofSharedSystem(scenario.definition().spec, scenario.loader()));
         return world -> new SharedSystem(scenario, config, world);
     }
 
@@ -44,7 +44,7 @@ public final class ActorPlugin implements Plugin {
 
     @Override
     public Function<World, Deployment> prepareProcesses(Definition definition, ClassLoader loader) {
-        if (definition.launcher != null
+        if (definition.spec.launcher != null
                 && loader.getResource("akka.cluster.Cluster".replace('.', '/') + ".class") == null) {
             throw new IllegalArgumentException("the scenario is a cluster, but the class path has no"
                     + " akka.cluster.Cluster; add the module cluster-typed, with its dependencies");
@@ -52,7 +52,7 @@ public final class ActorPlugin implements Plugin {
         if (definition.invariants.stream().noneMatch(known -> known.id().equals(OneAtATime.ALL.get(0).id()))) {
             definition.invariants.addAll(0, OneAtATime.ALL);
         }
-        Config overrides = read(() -> ScenarioSettings.ofProcesses(definition));
+        Config overrides = read(() -> ScenarioSettings.ofProcesses(definition.spec));
         return world -> new ActorDeployment(definition, overrides, world);
     }
 

@@ -2,28 +2,19 @@ package dev.heddle.akka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.log.LogLine;
-import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.Replayer;
-import dev.heddle.harness.run.RunOptions;
-import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.ScheduleReplay;
-import dev.heddle.harness.strategy.WithPreemptions;
 import dev.heddle.loading.TargetClassPath;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +55,8 @@ class ApplicationsTest {
             sockets | 6s cut n2 -> n1; 20s heal all | Connection reset; got 1 in second 5
             sockets | 6s crash n2 | Connection reset; got 1 in second 5
             paths | 2s command c1 -> n1 /user/second go | second got it
-            standIn | | 1; 2
-            standIn | 1s fail-call n1 #1 | 2; lost
+            fake | | 1; 2
+            fake | 1s fail-call n1 #1 | 2; lost
             folders | | deleted false; moved true
             unread | | available true; write failed
             https | | ConnectException
@@ -96,27 +87,11 @@ class ApplicationsTest {
             http | 3s command c1 -> n1 GET / [User: ann] | answer [status=200, body="hello ann"]
             service | | /eur 5
             service | 1s fail-call n1 #2 | failed
-            route | | routed 5
             webSocket | | echo
             """)
     @Tag("long")
     void applicationWithModules(String caseName, String events, String expected) throws ScheduleException {
         assertEquals(expected, run(MODULES, "Networked", Map.of("case", caseName), events));
-    }
-
-    @Test
-    @Tag("long")
-    void aRouteOfAServiceHasNoRaces() {
-        Target target = Rig.target(MODULES, "Networked", 1, NetworkKind.FIFO, Map.of("case", "busyRoute"));
-        RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED);
-        List<Event> events = List.of(Faults.VOCABULARY.parse("at 1s end"));
-        try (Coordinator coordinator = new Coordinator(target, target.invariants(), options)) {
-            for (int seed = 1; seed <= 10; seed++) {
-                Outcome outcome = coordinator.run(
-                        seed, new WithPreemptions(ScheduleReplay.strict(events), new Rng(seed)), StepListener.NONE);
-                assertInstanceOf(Outcome.Passed.class, outcome, "seed " + seed + ": " + outcome);
-            }
-        }
     }
 
     @Test

@@ -106,7 +106,7 @@ class HostileActorsTest {
             a command calls itself                        2   a command for counter threw StackOverflowError (at Hostile
             a million clients                             0
             two billion commands                          0
-            a fair end of 1000 years                      2   settles must lie between 0 and 2^31 ms, was PT8760000H
+            a fair end of 1000 years                      2   recoversWithin must lie between 0 and 2^31 ms, was PT87600
             a share of 5                                  2   the settle share must be above 0 and at most 1, was 5.0
             a negative weight                             2   the weight of crash must be 0 or more, was -1.0
             a weight that is no number                    2   the weight of crash must be 0 or more, was NaN

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.scenarios.Losses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +80,7 @@ class NotingTest {
 
                 """.formatted(Losses.class.getName(), method) + events);
         String story = assertThrows(AssertionError.class,
-                () -> Heddle.settings().schedule(file).check(scenario)).getMessage();
+                () -> Heddle.settings().schedule(file).fuzz(scenario)).getMessage();
         assertTrue(Pattern.compile(fact).matcher(story).find(), story);
     }
 }

@@ -47,12 +47,12 @@ class PromisesTest {
             staysAvailable       | is mute           | available
             staysAvailable       | fails             | available
             staysAvailable       | fails with status | available
-            answersAgain         | answers           | silent
-            answersAgain         | is mute           | no-progress
-            answersAgain         | fails             | no-progress
-            answersEachCommand   | answers           | silent
-            answersEachCommand   | is mute           | no-progress
-            answersEachCommand   | fails             | never checked: [no-progress]
+            repliesAgain         | answers           | silent
+            repliesAgain         | is mute           | no-progress
+            repliesAgain         | fails             | no-progress
+            repliesToEachCommand   | answers           | silent
+            repliesToEachCommand   | is mute           | no-progress
+            repliesToEachCommand   | fails             | never checked: [no-progress]
             both                 | answers only get  | no-progress
             linearizable         | answers           | linearizability
             linearizable         | fails             | linearizability
@@ -62,8 +62,8 @@ class PromisesTest {
             noDeadLetters        | loses             | no-dead-letters
             noDeadLetters        | answers           | silent
             noUnhandledMessages  | does not handle   | no-unhandled-messages
-            answersAreDurable    | careless          | answers-are-durable
-            answersAreDurable    | answers           | never checked: [answers-are-durable]
+            repliesAreDurable    | careless          | answers-are-durable
+            repliesAreDurable    | answers           | never checked: [answers-are-durable]
             stateSurvivesRestart | answers           | never checked: [state-survives-restart]
             """)
     void actorsAndProcessesGetTheSameVerdict(String property, String system, String expected) {
@@ -81,7 +81,7 @@ class PromisesTest {
             staysAvailable          | http 404         |   5 | silent
             staysAvailable with 503 | http 503         |   5 | silent
             staysAvailable with 503 | http 404         |   5 | available
-            answersAgain            | http 503         |   5 | no-progress
+            repliesAgain            | http 503         |   5 | no-progress
             staysAvailable          | never joins      |   1 | never checked: [available]
             reunites                | never joins      |   1 | reunited
             reunites                | two data centers |   1 | silent
@@ -97,7 +97,7 @@ class PromisesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             staysAvailable        | mute after a restart | crash server             | available
-            answersAgain          | mute after a restart | crash server             | no-progress
+            repliesAgain          | mute after a restart | crash server             | no-progress
             available and durable | in memory            | crash server             | acknowledged-commands-survive
             noLeaks with a probe  | leaks                | command c1 -> server put | no-leaks
             """)

@@ -31,9 +31,7 @@ class WrongUseTest {
             from its fields; use a record, a case class or a static class
             a command that throws | a command for counter threw java.lang.IllegalStateException: out of numbers
             a command that is null | a command for counter is null; return a message
-            actors and processes | the node 'server' does not fit; the nodes must be either all from node(…) or all \
-            from process(…)
-            a service without an interface | a stand-in needs an interface, and java.util.ArrayList is a class; put \
+            a service without an interface | a fake needs an interface, and java.util.ArrayList is a class; put \
             an interface between the actors and the service
             a property that throws | the invariant small threw java.lang.IndexOutOfBoundsException: Index: 1 Size: 1
             two properties of one name | two properties are named 'small'; give each its own name

@@ -3,11 +3,11 @@ package dev.heddle.scenarios;
 import akka.actor.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.Fake;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
-import dev.heddle.api.StandIn;
-import dev.heddle.api.service.HttpService;
+import dev.heddle.api.http.HttpService;
 import java.io.File;
 import java.io.FileWriter;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class Applications {
                     .uses(HttpService.unreachable("tcp://db.example.com:5432"));
             case "paths" -> Scenario.processes(1, Applications::hasTwoSystems).clientsSend("/user/second", rng -> "go");
             case "jdkClient" -> Scenario.processes(1, Applications::callsRatesAndWaitsForAKey)
-                    .uses(HttpService.of("http://rates", call -> new HttpAnswer(200, "1.08")));
+                    .uses(HttpService.of("http://rates", call -> new HttpReply(200, "1.08")));
             case "thread" -> Scenario.processes(1, () -> new Thread(() -> {
                 System.out.println("daemon " + Thread.currentThread().isDaemon());
                 LockSupport.park();
@@ -74,7 +74,7 @@ final class Applications {
             case "date" ->
                 Scenario.processes(1, Applications::writesTheDate).beginsAt(Instant.parse("2031-05-04T00:00:00Z"));
             case "program" -> Scenario.processes(1, () -> new ProcessBuilder("hostname").start());
-            case "standIn" -> usesStandIn(2);
+            case "fake" -> usesStandIn(2);
             default -> throw new IllegalArgumentException("no such case");
         };
     }
@@ -163,7 +163,7 @@ final class Applications {
     }
 
     private static Scenario usesStandIn(int size) {
-        StandIn<Counter> counter = Scenario.standIn(Counter.class, () -> {
+        Fake<Counter> counter = Scenario.fake(Counter.class, () -> {
             AtomicInteger count = new AtomicInteger();
             return () -> CompletableFuture.completedFuture(count.incrementAndGet());
         });

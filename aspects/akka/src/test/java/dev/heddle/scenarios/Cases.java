@@ -7,9 +7,9 @@ import akka.actor.ActorRef;
 import akka.actor.Props;
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
-import dev.heddle.api.Draws;
 import dev.heddle.api.Fault;
 import dev.heddle.api.NodeSpec;
+import dev.heddle.api.RandomSource;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.akka.NodeContext;
@@ -50,7 +50,7 @@ abstract class Cases {
         if (props == null) {
             throw new IllegalArgumentException("no such case; there are " + cases.keySet());
         }
-        List<NodeSpec<?>> nodes = new ArrayList<>();
+        List<NodeSpec.Actor<?>> nodes = new ArrayList<>();
         for (int i = 1; i <= setup.nodes(); i++) {
             nodes.add(node("n" + i, props::apply).state(Actor.class, actor -> actor.self().path().name()));
         }
@@ -76,7 +76,7 @@ abstract class Cases {
 
     private static final class Texts implements Commands {
         @Override
-        public String next(Draws rng) {
+        public String next(RandomSource rng) {
             return (rng.number() - 1) < 3 ? "go" : null;
         }
 

@@ -3,8 +3,8 @@ package dev.heddle.scenarios;
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
 import akka.actor.Props;
-import dev.heddle.api.Disk;
 import dev.heddle.api.akka.NodeContext;
+import dev.heddle.api.experimental.Disk;
 import java.time.Duration;
 
 /** Scenarios for the fault injection tests. */

@@ -18,7 +18,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
-import dev.heddle.api.Draws;
+import dev.heddle.api.RandomSource;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.akka.NodeContext;
@@ -49,7 +49,7 @@ public final class Hostile {
                 .commands(new Hooks())
                 .check(Invariants.properties(new Watching()))
                 // A loop counts as endless after a minute, which has to pass wherever the fair end begins.
-                .settles(Duration.ofSeconds(action == Misbehavior.LOOP ? 70 : 1), 1);
+                .recoversWithin(Duration.ofSeconds(action == Misbehavior.LOOP ? 70 : 1), 1);
     }
 
     private void at(String here) {
@@ -267,7 +267,7 @@ public final class Hostile {
 
     private final class Hooks implements Commands {
         @Override
-        public String next(Draws rng) {
+        public String next(RandomSource rng) {
             at("next");
             return (rng.number() - 1) == 0 ? "go" : null;
         }

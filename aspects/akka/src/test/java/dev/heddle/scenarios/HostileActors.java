@@ -44,7 +44,7 @@ public final class HostileActors {
                 action.accept(me);
             }
         }));
-        return Scenario.of(node).clientsSend(node, rng -> "go").maxCommands(3).settles(Duration.ofSeconds(1), 1);
+        return Scenario.of(node).clientsSend(node, rng -> "go").maxCommands(3).recoversWithin(Duration.ofSeconds(1), 1);
     }
 
     private interface ThrowingRunnable {

@@ -3,6 +3,7 @@ package dev.heddle.scenarios;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActor;
+import dev.heddle.api.EventKind;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
@@ -55,7 +56,7 @@ public final class HostileScenarios {
     /** Adds a healthy scenario with one change. */
     private void change(String name, UnaryOperator<Scenario> change) {
         scenarios.put(name, () -> change.apply(
-                Scenario.of(counter).clientsSend(counter, rng -> "go").settles(Duration.ofSeconds(1), 1)));
+                Scenario.of(counter).clientsSend(counter, rng -> "go").recoversWithin(Duration.ofSeconds(1), 1)));
     }
 
     private void properties() {
@@ -87,7 +88,7 @@ public final class HostileScenarios {
         change("a ready made property is given twice",
                 s -> s.check(Property.noDeadLetters(), Property.noDeadLetters()));
         change("an optional property needs more time",
-                s -> s.checkOnRequest(Property.answersEachCommand(Duration.ofMinutes(1))));
+                s -> s.checkOnRequest(Property.repliesToEachCommand(Duration.ofMinutes(1))));
         change("a memory cannot be created", s -> s.always("p", () -> {
             throw new IllegalStateException("no memory");
         }, (memory, states) -> true));
@@ -116,10 +117,10 @@ public final class HostileScenarios {
     private void settings() {
         change("a million clients", s -> s.clients(1_000_000));
         change("two billion commands", s -> s.maxCommands(Integer.MAX_VALUE));
-        change("a fair end of 1000 years", s -> s.settles(Duration.ofDays(365_000), 1));
-        change("a share of 5", s -> s.settles(Duration.ofSeconds(1), 5));
-        change("a negative weight", s -> s.weight("crash", -1));
-        change("a weight that is no number", s -> s.weight("crash", Double.NaN));
+        change("a fair end of 1000 years", s -> s.recoversWithin(Duration.ofDays(365_000), 1));
+        change("a share of 5", s -> s.recoversWithin(Duration.ofSeconds(1), 5));
+        change("a negative weight", s -> s.weight(EventKind.CRASH, -1));
+        change("a weight that is no number", s -> s.weight(EventKind.CRASH, Double.NaN));
         change("a negative clock skew", s -> s.maxClockSkew(Duration.ofSeconds(-1)));
         change("a configuration that cannot be read", s -> s.config("akka { ="));
         change("a dispatcher with threads", s -> s.config(

@@ -86,7 +86,7 @@ public final class Losses {
         var desk = node("desk", n -> new Desk());
         List<String> commands = List.of("keep", "keep-typed", "dismiss", "ask", "flood", "unknown");
         return Scenario.of(desk).clientsSend(desk, rng -> commands.get(rng.between(0, commands.size() - 1)))
-                .check(Property.answersEachCommand(Duration.ofSeconds(5)));
+                .check(Property.repliesToEachCommand(Duration.ofSeconds(5)));
     }
 
     public static Scenario session() {
@@ -98,7 +98,7 @@ public final class Losses {
 
     /** Returns a server that does not force its files to the disk, and relies on them after a restart. */
     public static Scenario file() {
-        var starts = Scenario.standIn(IntSupplier.class, () -> new AtomicInteger()::getAndIncrement);
+        var starts = Scenario.fake(IntSupplier.class, () -> new AtomicInteger()::getAndIncrement);
         return Scenario.processes(Scenario.process("server", arguments -> {
             Path folder = Files.createDirectories(Path.of("/var/lib/counter"));
             boolean first = starts.client().getAsInt() == 0;

@@ -1,7 +1,5 @@
 package dev.heddle.scenarios;
 
-import static dev.heddle.api.akka.Actors.routeService;
-
 import akka.actor.ActorRef;
 import akka.actor.ActorSelection;
 import akka.actor.ActorSystem;
@@ -13,8 +11,6 @@ import akka.http.javadsl.model.ws.Message;
 import akka.http.javadsl.model.ws.TextMessage;
 import akka.http.javadsl.model.ws.WebSocketRequest;
 import akka.http.javadsl.server.Directives;
-import akka.http.javadsl.server.Route;
-import akka.http.javadsl.unmarshalling.Unmarshaller;
 import akka.persistence.AbstractPersistentActor;
 import akka.persistence.journal.Tagged;
 import akka.persistence.query.EventEnvelope;
@@ -30,12 +26,11 @@ import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Service;
 import dev.heddle.api.Setup;
-import dev.heddle.api.service.HttpService;
-import java.util.ArrayList;
+import dev.heddle.api.http.HttpService;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -67,11 +62,7 @@ final class Networked {
             case "nowhere" -> remote(RECEIVER.replace("7001", "7009"), receiver -> receiver.tell("hello", null));
             case "http" -> Scenario.processes(2, Networked::callsOtherNode).clientsSend(rng -> "GET /");
             case "service" -> callsService(
-                    HttpService.of("http://rates", call -> new HttpAnswer(200, call.path() + " " + call.body())));
-            case "route" -> callsService(routeService("http://rates", () -> Directives.entity(
-                    Unmarshaller.entityToString(), body -> Directives.complete("routed " + body))));
-            case "busyRoute" -> Scenario.processes(1, Networked::postsItems)
-                    .uses(routeService("http://archive", Networked::archive));
+                    HttpService.of("http://rates", call -> new HttpReply(200, call.path() + " " + call.body())));
             case "webSocket" -> Scenario.processes(2, Networked::usesWebSocket);
             case "queries" -> Scenario.processes(1, Networked::queries).config(JOURNAL);
             default -> throw new IllegalArgumentException("no such case");
@@ -116,23 +107,6 @@ final class Networked {
             fetch(system, HttpRequest.POST("http://rates/eur").withEntity("5"))
                     .whenComplete((text, failure) -> System.out.println(failure == null ? text : "failed"));
         }).uses(service);
-    }
-
-    private static void postsItems() {
-        ActorSystem system = ActorSystem.create();
-        for (int i = 0; i < 8; i++) {
-            fetch(system, HttpRequest.POST("http://archive/").withEntity("item"));
-        }
-    }
-
-    /** Returns a route that changes its state both at once and after a future has completed. */
-    private static Route archive() {
-        List<String> items = new ArrayList<>();
-        return Directives.post(() -> {
-            items.add("request");
-            return Directives.onSuccess(CompletableFuture.supplyAsync(() -> "item"),
-                    item -> Directives.complete("added " + items.add(item)));
-        });
     }
 
     private static void usesWebSocket(int node) throws InterruptedException {

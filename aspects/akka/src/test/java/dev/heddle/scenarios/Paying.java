@@ -51,8 +51,8 @@ final class Paying {
 
     Scenario paying(Setup setup) {
         boolean direct = "direct".equals(setup.option("case", "", "direct to call the stand-in without a proxy"));
-        var payments = Scenario.standIn(Payments.class, FakePayments::new);
-        var customer = node("n1", n -> new Customer(direct ? payments.instance() : n.use(payments)));
+        var payments = Scenario.fake(Payments.class, FakePayments::new);
+        var customer = node("n1", n -> new Customer(direct ? payments.state() : n.use(payments)));
         return Scenario.of(customer).clientsSend(customer, rng -> "pay").tolerates(SERVICE);
     }
 }

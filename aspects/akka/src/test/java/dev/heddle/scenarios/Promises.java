@@ -2,13 +2,13 @@ package dev.heddle.scenarios;
 
 import static dev.heddle.api.Fault.CRASH;
 import static dev.heddle.api.Property.acknowledgedCommandsSurvive;
-import static dev.heddle.api.Property.answersAgain;
-import static dev.heddle.api.Property.answersAreDurable;
-import static dev.heddle.api.Property.answersEachCommand;
 import static dev.heddle.api.Property.linearizable;
 import static dev.heddle.api.Property.noDeadLetters;
 import static dev.heddle.api.Property.noLeaks;
 import static dev.heddle.api.Property.noUnhandledMessages;
+import static dev.heddle.api.Property.repliesAgain;
+import static dev.heddle.api.Property.repliesAreDurable;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.Property.stateSurvivesRestart;
 import static dev.heddle.api.Property.staysAvailable;
 import static dev.heddle.api.akka.Actors.node;
@@ -28,7 +28,9 @@ import akka.persistence.typed.state.javadsl.CommandHandler;
 import akka.persistence.typed.state.javadsl.DurableStateBehavior;
 import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.ConfigFactory;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.ActorScenario;
+import dev.heddle.api.HttpReply;
+import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
@@ -110,10 +112,10 @@ public final class Promises {
                 .config("akka.persistence { journal.plugin = absent-journal, state.plugin = absent-store }");
         return switch (setup.option("property", "", "the property", "")) {
             case "staysAvailable" -> system.check(staysAvailable(SOON));
-            case "staysAvailable with 503" -> system.check(staysAvailable(SOON, new HttpAnswer(503, "")::equals));
-            case "answersAgain" -> system.check(answersAgain(SOON, rng -> name.startsWith("http") ? "GET /" : "get"));
-            case "answersEachCommand" -> system.check(answersEachCommand(SOON));
-            case "both" -> system.check(answersAgain(SOON, rng -> "get")).check(answersEachCommand(SOON));
+            case "staysAvailable with 503" -> system.check(staysAvailable(SOON, new HttpReply(503, "")::equals));
+            case "repliesAgain" -> system.check(repliesAgain(SOON, rng -> name.startsWith("http") ? "GET /" : "get"));
+            case "repliesToEachCommand" -> system.check(repliesToEachCommand(SOON));
+            case "both" -> system.check(repliesAgain(SOON, rng -> "get")).check(repliesToEachCommand(SOON));
             case "linearizable" -> system.check(linearizable(
                     "", (state, command, answer) -> answer == null || answer.equals("right") ? state : null));
             case "commandsSurvive" -> system.check(acknowledgedCommandsSurvive(SOON,
@@ -121,12 +123,12 @@ public final class Promises {
             case "available and durable" -> system.tolerates(CRASH).check(staysAvailable(SOON))
                     .check(acknowledgedCommandsSurvive(SOON, (command, answer, client) -> command.equals("put")
                             ? new ReadBack("get", "stored"::equals) : null));
-            case "noLeaks with a probe" -> system.check(answersAgain(SOON, rng -> "get")).check(noLeaks(SOON, 1));
+            case "noLeaks with a probe" -> system.check(repliesAgain(SOON, rng -> "get")).check(noLeaks(SOON, 1));
             case "noDeadLetters" -> system.check(noDeadLetters());
             case "noUnhandledMessages" -> system.check(noUnhandledMessages());
-            case "answersAreDurable" -> system.check(answersAreDurable()).tolerates(CRASH);
-            case "stateSurvivesRestart" -> system.check(stateSurvivesRestart()).tolerates(CRASH);
-            case "reunites" -> system.check(reunites(Duration.ofSeconds(40)));
+            case "repliesAreDurable" -> system.check(repliesAreDurable()).tolerates(CRASH);
+            case "stateSurvivesRestart" -> ((ActorScenario) system).check(stateSurvivesRestart()).tolerates(CRASH);
+            case "reunites" -> ((ProcessScenario) system).check(reunites(Duration.ofSeconds(40)));
             default -> system;
         };
     }

@@ -6,9 +6,10 @@ import akka.actor.Props;
 import akka.actor.typed.javadsl.Adapter;
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
-import dev.heddle.api.Draws;
+import dev.heddle.api.EventKind;
 import dev.heddle.api.Fault;
 import dev.heddle.api.NodeSpec;
+import dev.heddle.api.RandomSource;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import java.util.ArrayList;
@@ -20,20 +21,21 @@ import java.util.List;
  */
 public final class Torture {
     static Scenario torture(Setup setup) {
-        List<NodeSpec<?>> nodes = new ArrayList<>();
+        List<NodeSpec.Actor<?>> nodes = new ArrayList<>();
         for (int i = 1; i <= setup.nodes(); i++) {
             nodes.add(node("n" + i, TortureNode::new).state(TortureNode::handled));
         }
         return Scenario.of(nodes)
                 .commands(new Anything())
                 .tolerates(Fault.values())
-                .weight("crash-point", 0.05).weight("exception", 0.05).weight("storage", 0.05).weight("skew", 0.05);
+                .weight(EventKind.CRASH_POINT, 0.05).weight(EventKind.EXCEPTION, 0.05)
+                .weight(EventKind.STORAGE, 0.05).weight(EventKind.SKEW, 0.05);
     }
 
     /** Accepts any text as a command. */
     private static final class Anything implements Commands {
         @Override
-        public String next(Draws rng) {
+        public String next(RandomSource rng) {
             return "command " + rng.between(0, 10 - 1);
         }
 

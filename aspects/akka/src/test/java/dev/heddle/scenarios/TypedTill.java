@@ -7,7 +7,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
-import dev.heddle.api.Draws;
+import dev.heddle.api.RandomSource;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.akka.Actors;
 import dev.heddle.api.akka.NodeContext;
@@ -38,7 +38,7 @@ public final class TypedTill {
 
     private static final class Paying implements Commands {
         @Override
-        public String next(Draws rng) {
+        public String next(RandomSource rng) {
             return "pay " + (rng.number());
         }
 

@@ -39,9 +39,8 @@ final class Wrong {
                 throw new IllegalStateException("out of numbers");
             });
             case "a command that is null" -> Scenario.of(counter).clientsSend(counter, rng -> null);
-            case "actors and processes" -> Scenario.of(counter, Scenario.process("server", arguments -> {}));
             case "a service without an interface" -> {
-                Scenario.standIn(ArrayList.class, ArrayList::new);
+                Scenario.fake(ArrayList.class, ArrayList::new);
                 yield scenario;
             }
             case "a property that throws" -> scenario.always("small", s -> List.of(1).get(s.of(counter).count) == 1);

@@ -1,6 +1,6 @@
 package dev.heddle.trial;
 
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.akka.Actors.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import akka.actor.AbstractActor;
 import dev.heddle.Heddle;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.CallingTest;
 import dev.heddle.runner.check.CheckSettings;
@@ -57,8 +57,8 @@ class CheckTest {
 
     @Test
     void passesIfEverythingHolds() {
-        Heddle.settings().executions(20).check(CheckTest::full);
-        Heddle.settings().executions(20).check(this::ofAnInstance);
+        Heddle.settings().executions(20).fuzz(CheckTest::full);
+        Heddle.settings().executions(20).fuzz(this::ofAnInstance);
     }
 
     private static Scenario overflowing() {
@@ -82,24 +82,24 @@ class CheckTest {
         String violation = assertThrows(AssertionError.class, () -> cases.forEach(TestCase::run)).getMessage();
         assertTrue(violation.startsWith("spills violated"), violation);
         String refusal = assertThrows(RuntimeException.class,
-                () -> Heddle.settings().schedule(Path.of(other)).check(CheckTest::overflowing)).getMessage();
+                () -> Heddle.settings().schedule(Path.of(other)).fuzz(CheckTest::overflowing)).getMessage();
         assertTrue(refusal.contains("but this test checks"), refusal);
     }
 
     @Test
     void aScheduleThatBelongsToNoScenarioIsReported(@TempDir Path corpus) throws IOException {
         scheduleOf("overflowing", corpus);
-        Heddle.settings().executions(5).corpus(corpus).check(CheckTest::full);
+        Heddle.settings().executions(5).corpus(corpus).fuzz(CheckTest::full);
 
         scheduleOf("renamed", corpus);
         String message = assertThrows(RuntimeException.class,
-                () -> Heddle.settings().executions(5).corpus(corpus).check(CheckTest::full)).getMessage();
+                () -> Heddle.settings().executions(5).corpus(corpus).fuzz(CheckTest::full)).getMessage();
         assertTrue(message.contains("renamed.schedule is never replayed"), message);
     }
 
     @Test
     void throwsTheStoryAtTheCallersLine() {
-        AssertionError error = assertThrows(AssertionError.class, () -> Heddle.settings().executions(20).check(() -> {
+        AssertionError error = assertThrows(AssertionError.class, () -> Heddle.settings().executions(20).fuzz(() -> {
             var glass = node("glass", n -> new Glass(true, false));
             return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills", s -> s.of(glass).drops() > 3);
         }));
@@ -115,7 +115,7 @@ class CheckTest {
         Path folder = Path.of("target", "heddle", CheckTest.class.getName() + ".leavesNoPageOfAnEarlierSearch");
         Path page = Files.writeString(Files.createDirectories(folder).resolve("index.html"), "no violation");
 
-        assertThrows(UsageException.class, () -> Heddle.check(() -> full().clients(0)));
+        assertThrows(UsageException.class, () -> Heddle.fuzz(() -> full().clients(0)));
 
         assertFalse(Files.exists(page));
     }
@@ -124,7 +124,7 @@ class CheckTest {
     @Tag("long")
     void reportsAFindWhenTheTimeForMinimizingIsUp() {
         String message = assertThrows(AssertionError.class,
-                () -> Heddle.settings().minimizeTime(Duration.ofMillis(1)).check(() -> {
+                () -> Heddle.settings().minimizeTime(Duration.ofMillis(1)).fuzz(() -> {
                     var glass = node("glass", n -> new Glass(true, false));
                     return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills",
                             s -> s.of(glass).drops() > 3);
@@ -135,17 +135,17 @@ class CheckTest {
     @Test
     @Tag("long")
     void tellsSeveralScenariosOfAMethodApart() {
-        Heddle.settings().executions(20).check(() -> full());
+        Heddle.settings().executions(20).fuzz(() -> full());
         assertThrows(AssertionError.class,
-                () -> Heddle.settings().executions(20).check(() -> full().never("runs", s -> true)));
+                () -> Heddle.settings().executions(20).fuzz(() -> full().never("runs", s -> true)));
     }
 
     @Test
     void reportsAMistakeWithoutTheStackTraceOfHeddle() {
-        UsageException ofScenario = assertThrows(UsageException.class, () -> Heddle.check(() -> full().clients(0)));
+        UsageException ofScenario = assertThrows(UsageException.class, () -> Heddle.fuzz(() -> full().clients(0)));
         assertEquals("clients must be positive, was 0", ofScenario.getMessage());
         UsageException ofSettings = assertThrows(
-                UsageException.class, () -> Heddle.settings().set("network", "upd").check(CheckTest::full));
+                UsageException.class, () -> Heddle.settings().set("network", "upd").fuzz(CheckTest::full));
         for (UsageException mistake : List.of(ofScenario, ofSettings)) {
             assertEquals(List.of(CheckTest.class.getName()), Stream.of(mistake.getStackTrace())
                     .map(StackTraceElement::getClassName)
@@ -155,7 +155,7 @@ class CheckTest {
     }
 
     private static String refusal(ScenarioSupplier scenario) {
-        return assertThrows(UsageException.class, () -> Heddle.settings().executions(20).check(scenario)).getMessage();
+        return assertThrows(UsageException.class, () -> Heddle.settings().executions(20).fuzz(scenario)).getMessage();
     }
 
     @Test
@@ -166,7 +166,7 @@ class CheckTest {
                 + " send commands with clientsSend, and let the executions deliver them",
                 refusal(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));
         String withoutCommands = refusal(() -> Scenario.of(node("tap", n -> new Tap()))
-                .check(answersEachCommand(Duration.ofSeconds(1))));
+                .check(repliesToEachCommand(Duration.ofSeconds(1))));
         assertTrue(withoutCommands.startsWith(
                 "the search checked nothing: clients issued no commands; no-progress was never checked"),
                 withoutCommands);
@@ -174,18 +174,18 @@ class CheckTest {
 
     @Test
     void needsNoPropertiesIfActorsRun() {
-        Heddle.settings().executions(20).check(() -> Scenario.of(node("tap", n -> new Tap())));
+        Heddle.settings().executions(20).fuzz(() -> Scenario.of(node("tap", n -> new Tap())));
     }
 
     @Test
     void skipsAnInvariantByName() {
-        Heddle.settings().executions(20).skipInvariants("runs").check(() -> full().never("runs", s -> true));
+        Heddle.settings().executions(20).skipProperties("runs").fuzz(() -> full().never("runs", s -> true));
     }
 
     @Test
     void aRejectionClaimsNoHangingThread() {
         AssertionError error =
-                assertThrows(AssertionError.class, () -> Heddle.check(() -> Scenario.of(node("tap", n -> {
+                assertThrows(AssertionError.class, () -> Heddle.fuzz(() -> Scenario.of(node("tap", n -> {
                     System.exit(1);
                     return new Tap();
                 }))));
@@ -196,7 +196,7 @@ class CheckTest {
 
     @Test
     void needsNoCommandsIfActorsStartByThemselves() {
-        Heddle.settings().executions(20).check(() -> {
+        Heddle.settings().executions(20).fuzz(() -> {
             var tap = node("tap", n -> new Tap());
             return Scenario.of(tap).always("drips", s -> s.of(tap).drops <= 1);
         });
@@ -206,7 +206,7 @@ class CheckTest {
     @Tag("long")
     void simulatesTheGivenLatencies() throws IOException {
         assertThrows(AssertionError.class,
-                () -> Heddle.settings().latency(Duration.ofSeconds(1), Duration.ofSeconds(2)).check(
+                () -> Heddle.settings().latency(Duration.ofSeconds(1), Duration.ofSeconds(2)).fuzz(
                         () -> full().never("runs", s -> true)));
         assertTrue(Files.readString(Path.of(
                 "target/heddle", CheckTest.class.getName() + ".simulatesTheGivenLatencies", "found.schedule"))
@@ -222,13 +222,13 @@ class CheckTest {
         };
         assertEquals("the scenario's lambda captures a value: a java.lang.StringBuilder; create the value"
                 + " inside the lambda, because Heddle reloads the class",
-                assertThrows(UsageException.class, () -> Heddle.check(uses)).getMessage());
+                assertThrows(UsageException.class, () -> Heddle.fuzz(uses)).getMessage());
     }
 
     /** Libraries load their configuration through this loader, often only when a handler first uses them. */
     @Test
     void actorsRunWithTheApplicationsContextClassLoader() {
-        Heddle.settings().executions(2).check(() -> {
+        Heddle.settings().executions(2).fuzz(() -> {
             ClassLoader[] seen = {Tap.class.getClassLoader()};
             return Scenario.of(node("tap", n -> {
                 seen[0] = Thread.currentThread().getContextClassLoader();

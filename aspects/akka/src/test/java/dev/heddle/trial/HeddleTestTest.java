@@ -3,15 +3,20 @@ package dev.heddle.trial;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
-import dev.heddle.api.LatencyProfile;
-import dev.heddle.api.TimingModel;
+import dev.heddle.api.ActorScenario;
+import dev.heddle.api.Property;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
+import dev.heddle.api.fuzz.LatencyProfile;
+import dev.heddle.api.fuzz.TimingModel;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.junit.HeddleTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.Security;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 import org.junitpioneer.jupiter.SetSystemProperty;
@@ -27,100 +33,140 @@ import org.junitpioneer.jupiter.SetSystemProperty;
 @Tag("long")
 class HeddleTestTest {
     static class Holds {
-        @HeddleTest(value = GlassScenario.class, executions = 50)
-        void neverSpills() {}
+        @HeddleTest(executions = 50)
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Breaks {
-        @HeddleTest(value = GlassScenario.class, bugs = "spills", corpus = "src/test/nowhere")
-        void neverSpills() {}
+        @HeddleTest(bugs = "spills", corpus = "src/test/nowhere")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Taken {
-        @HeddleTest(value = GlassScenario.class, bugs = "spills", corpus = "target/taken")
-        void neverSpills() {}
+        @HeddleTest(bugs = "spills", corpus = "target/taken")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Nested {
-        @HeddleTest(value = GlassScenario.class, executions = 1, corpus = "target/nested")
-        void neverSpills() {}
+        @HeddleTest(executions = 1, corpus = "target/nested")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class BreaksOnTwoWorkers {
-        @HeddleTest(value = GlassScenario.class, bugs = "spills", corpus = "src/test/nowhere", jobs = 2)
-        void neverSpills() {}
+        @HeddleTest(bugs = "spills", corpus = "src/test/nowhere", jobs = 2)
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Kept {
-        @HeddleTest(value = GlassScenario.class, executions = 1, corpus = "src/test/corpora/kept")
-        void neverSpills() {}
+        @HeddleTest(executions = 1, corpus = "src/test/corpora/kept")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Mended {
-        @HeddleTest(value = GlassScenario.class, executions = 1, corpus = "src/test/corpora/mended")
-        void neverSpills() {}
+        @HeddleTest(executions = 1, corpus = "src/test/corpora/mended")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Stale {
-        @HeddleTest(value = GlassScenario.class, executions = 1, corpus = "src/test/corpora/stale")
-        void neverSpills() {}
+        @HeddleTest(executions = 1, corpus = "src/test/corpora/stale")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Malformed {
-        @HeddleTest(value = GlassScenario.class, executions = 1, corpus = "src/test/corpora/malformed")
-        void neverSpills() {}
+        @HeddleTest(executions = 1, corpus = "src/test/corpora/malformed")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Broken {
-        @HeddleTest(value = GlassScenario.class, bugs = "throws")
-        void neverSpills() {}
+        @HeddleTest(bugs = "throws")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Misspelt {
-        @HeddleTest(value = GlassScenario.class, bugs = "spils")
-        void neverSpills() {}
+        @HeddleTest(bugs = "spils")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Hangs {
-        @HeddleTest(value = GlassScenario.class, bugs = "hangs")
-        void neverSpills() {}
+        @HeddleTest(bugs = "hangs")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Timed {
-        @HeddleTest(value = GlassScenario.class, settings = "time=soon")
-        void neverSpills() {}
+        @HeddleTest(settings = "time=soon")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Hurries {
-        @HeddleTest(value = GlassScenario.class, bugs = "hurries", corpus = "src/test/nowhere")
-        void neverSpills() {}
+        @HeddleTest(bugs = "hurries", corpus = "src/test/nowhere")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Distant {
-        @HeddleTest(value = GlassScenario.class, bugs = "spills", latency = LatencyProfile.WAN,
+        @HeddleTest(bugs = "spills", latency = LatencyProfile.WAN,
                 corpus = "src/test/nowhere")
-        void neverSpills() {}
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Later {
-        @HeddleTest(value = GlassScenario.class, bugs = "spills", beginsAt = "2028-02-29", corpus = "src/test/nowhere")
-        void neverSpills() {}
+        @HeddleTest(bugs = "spills", settings = "beginsAt=2028-02-29", corpus = "src/test/nowhere")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class Timeless {
-        @HeddleTest(value = GlassScenario.class, timeSeconds = -1)
-        void neverSpills() {}
+        @HeddleTest(timeSeconds = -1)
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
     static class InRounds {
-        @HeddleTest(value = GlassScenario.class, timing = TimingModel.ASYNCHRONOUS, settings = "rounds=2")
-        void neverSpills() {}
+        @HeddleTest(timing = TimingModel.ASYNCHRONOUS, settings = "rounds=2")
+        Scenario neverSpills(Setup setup) {
+            return new GlassScenario().glass(setup);
+        }
     }
 
-    static class BodyThrows {
-        @HeddleTest(value = GlassScenario.class, executions = 1)
-        void neverSpills() {
-            throw new IllegalStateException("the body ran");
+    static class Annotated {
+        @HeddleTest
+        @Tag("empty")
+        void returnsNothing() {}
+
+        @HeddleTest(executions = 1, skipProperties = Property.BuiltIn.NO_DATA_RACE)
+        static ActorScenario isStatic(Setup setup) {
+            return (ActorScenario) new GlassScenario().glass(setup);
         }
     }
 
@@ -128,8 +174,12 @@ class HeddleTestTest {
     private record Said(String name, TestExecutionResult.Status status, String message) {}
 
     private static List<Said> run(Class<?> type, Map<String, String> parameters) {
-        return EngineTestKit.engine("junit-jupiter").selectors(selectClass(type)).configurationParameters(parameters)
-                .execute().testEvents().finished().stream().map(HeddleTestTest::said).toList();
+        return finished(EngineTestKit.engine("heddle-scenarios").selectors(selectClass(type))
+                .configurationParameters(parameters));
+    }
+
+    private static List<Said> finished(EngineTestKit.Builder request) {
+        return request.execute().testEvents().finished().stream().map(HeddleTestTest::said).toList();
     }
 
     private static List<Said> run(Class<?> type) {
@@ -166,9 +216,9 @@ class HeddleTestTest {
         Said said = only(run(Breaks.class));
         assertHas(said, TestExecutionResult.Status.FAILED,
                 "never-spills violated by glass: glass has drops=4",
-                "found by GlassScenario in execution ", "1-minimal", "glass gets pour from ", "drops from 3 to 4",
+                "found by Breaks in execution ", "1-minimal", "glass gets pour from ", "drops from 3 to 4",
                 "mkdir -p src/test/nowhere && cp -i " + folder.resolve("minimized.schedule")
-                        + " src/test/nowhere/GlassScenario-never-spills-1.schedule",
+                        + " src/test/nowhere/Breaks-never-spills-1.schedule",
                 "mvn test -Dtest='" + Breaks.class.getName() + "#neverSpills' -Dheddle.schedule=");
         List<String> schedule = Files.readAllLines(folder.resolve("minimized.schedule"));
         assertEquals(4, schedule.stream().filter(line -> line.contains(" command c")).count());
@@ -186,9 +236,9 @@ class HeddleTestTest {
     @Test
     void savedSchedulesAreNotOverwritten() throws IOException {
         Path corpus = Files.createDirectories(Path.of("target/taken"));
-        Path second = corpus.resolve("GlassScenario-never-spills-1-2.schedule");
+        Path second = corpus.resolve("Taken-never-spills-1-2.schedule");
         Files.deleteIfExists(second);
-        Files.writeString(corpus.resolve("GlassScenario-never-spills-1.schedule"), "target: other\n");
+        Files.writeString(corpus.resolve("Taken-never-spills-1.schedule"), "target: other\n");
         Path small = Path.of("target/heddle/" + Taken.class.getName() + ".neverSpills/minimized.schedule");
         assertHas(only(run(Taken.class)), TestExecutionResult.Status.FAILED,
                 "keep it, so that each build replays it first:",
@@ -280,8 +330,8 @@ class HeddleTestTest {
     void equallyNamedSchedulesAreDistinguished() throws IOException {
         for (String folder : List.of("x", "y")) {
             Path nested = Files.createDirectories(Path.of("target/nested", folder));
-            Files.copy(Path.of("src/test/corpora/mended/mended.schedule"), nested.resolve("mended.schedule"),
-                    StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(nested.resolve("mended.schedule"),
+                    Files.readString(Path.of("src/test/corpora/mended/mended.schedule")).replace("Mended", "Nested"));
         }
         assertEquals(List.of("x/mended.schedule", "y/mended.schedule", "fuzz seed 1, 1 execution"),
                 run(Nested.class).stream().map(Said::name).toList());
@@ -309,7 +359,7 @@ class HeddleTestTest {
     @Test
     void brokenScenarioFailsWithItsCause() {
         assertHas(only(run(Broken.class)), TestExecutionResult.Status.FAILED,
-                "GlassScenario.glass threw ", "there is no water");
+                "Broken.neverSpills threw ", "there is no water");
         assertHas(only(run(Misspelt.class)), TestExecutionResult.Status.FAILED,
                 "unknown bug 'spils'; did you mean spills? (known: hurries, spills, hangs, throws)");
     }
@@ -317,7 +367,7 @@ class HeddleTestTest {
     @Test
     void misconfiguredTestFailsAsAWhole() {
         for (Map.Entry<String, Class<?>> test : Map.of("soon", Timed.class, "-1s", Timeless.class).entrySet()) {
-            List<String> messages = EngineTestKit.engine("junit-jupiter").selectors(selectClass(test.getValue()))
+            List<String> messages = EngineTestKit.engine("heddle-scenarios").selectors(selectClass(test.getValue()))
                     .execute().containerEvents().failed().stream().map(event -> said(event).message()).toList();
             assertEquals(List.of("time must be a duration, was '" + test.getKey()
                     + "'; write a positive number and a unit: 500ms, 30s, 5m or 1h"), messages);
@@ -336,7 +386,18 @@ class HeddleTestTest {
     }
 
     @Test
-    void bodyRunsAfterTheCasePasses() {
-        assertHas(only(run(BodyThrows.class)), TestExecutionResult.Status.FAILED, "the body ran");
+    void aMethodMustReturnItsScenario() {
+        assertHas(only(finished(EngineTestKit.engine("heddle-scenarios").selectors(selectClass(Annotated.class))
+                .filters(TagFilter.includeTags("empty")))), TestExecutionResult.Status.FAILED,
+                "no method 'returnsNothing' without parameters that returns a dev.heddle.api.Scenario");
+    }
+
+    @Test
+    void oneMethodCanBeSelected() {
+        String id = "[engine:heddle-scenarios]/[class:" + Annotated.class.getName() + "]/[method:isStatic]/[case:any]";
+        for (var selector : List.of(selectMethod(Annotated.class, "isStatic", Setup.class), selectUniqueId(id))) {
+            assertHas(only(finished(EngineTestKit.engine("heddle-scenarios").selectors(selector))),
+                    TestExecutionResult.Status.SUCCESSFUL);
+        }
     }
 }

@@ -1,7 +1,7 @@
 package dev.heddle.aspects;
 
+import dev.heddle.jdbc.H2Server;
 import dev.heddle.loading.Advises;
-import dev.heddle.system.service.ServiceCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -12,15 +12,15 @@ public aspect JdbcCalls {
     @Advises(value = "org.h2.Driver", method = "connect")
     Connection around(String url) throws SQLException :
             execution(Connection org.h2.Drive*.connect(..)) && args(url, *) {
-        return ServiceCalls.hasDatabase(url) ? ServiceCalls.connect(url) : proceed(url);
+        return H2Server.hasDatabase(url) ? H2Server.connect(url) : proceed(url);
     }
 
     /** Redirects H2's data source, which bypasses its driver. */
     @Advises(value = "org.h2.jdbcx.JdbcDataSource", method = {"getConnection", "getURL"})
     Connection around(Object source) throws SQLException :
             execution(Connection org.h2.jdbcx.JdbcDataSourc*.getConnection(..)) && this(source) {
-        String url = ServiceCalls.urlOf(source);
-        return ServiceCalls.hasDatabase(url) ? ServiceCalls.connect(url) : proceed(source);
+        String url = H2Server.urlOf(source);
+        return H2Server.hasDatabase(url) ? H2Server.connect(url) : proceed(source);
     }
 
     /** Gives the shared database a clock of its own. Its code runs on the calling node, whose clock may be skewed. */
@@ -28,12 +28,12 @@ public aspect JdbcCalls {
             optional = true)
     Instant around() : call(Instant Instant.now())
             && (within(org.h2.engine.SessionLoca*) || within(org.h2.util.DateTimeUtil*)) {
-        return ServiceCalls.sharesDatabase() ? ServiceCalls.databaseTime() : proceed();
+        return H2Server.sharesDatabase() ? H2Server.databaseTime() : proceed();
     }
 
     /** Slows the busy loop in which H2 waits for another transaction. */
     @Advises(value = "org.h2.command.Command", method = "filterConcurrentUpdate", optional = true)
     after() returning : execution(* org.h2.command.Comman*.filterConcurrentUpdate(..)) {
-        ServiceCalls.awaitOtherTransaction();
+        H2Server.awaitOtherTransaction();
     }
 }

@@ -1,7 +1,7 @@
 package dev.heddle.libraries;
 
-import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.jvm.FutureCalls;
+import dev.heddle.system.reflection.Internals;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;

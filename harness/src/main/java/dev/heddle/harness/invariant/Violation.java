@@ -82,7 +82,7 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
     /** Returns a copy with the advice for a {@linkplain Invariant#builtIn built-in} invariant. */
     public Violation ofBuiltIn() {
         return withWords(detail(), (advice().isEmpty() ? "" : advice() + "\n")
-                + "if this behavior is intended, add skipInvariants(\"" + invariant
+                + "if this behavior is intended, add skipProperties(\"" + invariant
                 + "\") to the scenario, or use --skip-invariant " + invariant);
     }
 

@@ -35,7 +35,7 @@ public final class GeneralInvariants {
      * Returns {@code answers-are-durable}: if an actor answers a client and persists events in the same handler, the
      * events are not lost.
      */
-    public static Invariant answersAreDurable() {
+    public static Invariant repliesAreDurable() {
         return new NoLostMessage("answers-are-durable", LostMessage.Reason.ANSWERED_EARLY);
     }
 

@@ -43,7 +43,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
 
     @Override
     public String needs() {
-        return LivenessMonitor.FAIR_END + ", and either a probe (Property.answersAgain), or no faults and an answer"
+        return LivenessMonitor.FAIR_END + ", and either a probe (Property.repliesAgain), or no faults and an answer"
                 + " that is not an error";
     }
 

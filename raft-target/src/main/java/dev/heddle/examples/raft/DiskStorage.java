@@ -1,6 +1,6 @@
 package dev.heddle.examples.raft;
 
-import dev.heddle.api.Disk;
+import dev.heddle.api.experimental.Disk;
 import dev.heddle.raft.storage.JournalRecord;
 import dev.heddle.raft.storage.Recovered;
 import dev.heddle.raft.storage.Storage;

@@ -2,7 +2,7 @@ package dev.heddle.examples.raft;
 
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
-import dev.heddle.api.Draws;
+import dev.heddle.api.RandomSource;
 import dev.heddle.examples.raft.RaftOptions.Clients;
 import dev.heddle.invariants.linearizability.Answers.Meaning;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ record RaftCommands(RaftOptions options, List<String> nodes) implements Commands
     private static final int KEYS = 2;
 
     @Override
-    public String next(Draws rng) {
+    public String next(RandomSource rng) {
         int count = rng.number() - 1;
         if (options.admin() && rng.chance(ADMIN)) {
             return rng.chance(TRANSFER) ? "transfer " + node(rng) : membership(rng);
@@ -30,7 +30,7 @@ record RaftCommands(RaftOptions options, List<String> nodes) implements Commands
         };
     }
 
-    private String keyValue(int count, Draws rng) {
+    private String keyValue(int count, RandomSource rng) {
         String key = "k" + (rng.between(1, KEYS));
         if (rng.chance(READ)) {
             return "get " + key;
@@ -43,12 +43,12 @@ record RaftCommands(RaftOptions options, List<String> nodes) implements Commands
     }
 
     /** Returns {@code text} followed by a new number, or occasionally by an earlier number to simulate a retry. */
-    private static String command(int count, Draws rng, String text) {
+    private static String command(int count, RandomSource rng, String text) {
         int number = count > 0 && rng.chance(RETRY) ? rng.between(1, count) : count + 1;
         return number <= count || rng.chance(SESSION) ? Requests.ONCE + text + number : text + number;
     }
 
-    private String membership(Draws rng) {
+    private String membership(RandomSource rng) {
         List<String> members = new ArrayList<>(nodes);
         for (int leaving = rng.between(0, nodes.size() - 1); leaving > 0; leaving--) {
             members.remove(rng.between(0, members.size() - 1));
@@ -56,7 +56,7 @@ record RaftCommands(RaftOptions options, List<String> nodes) implements Commands
         return "members " + String.join(" ", members);
     }
 
-    private String node(Draws rng) {
+    private String node(RandomSource rng) {
         return nodes.get(rng.between(0, nodes.size() - 1));
     }
 

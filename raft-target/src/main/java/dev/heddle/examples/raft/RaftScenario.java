@@ -82,7 +82,7 @@ public final class RaftScenario {
                         GeneralInvariants.noProgress(answer -> Answered.index(answer) > 0)))
                 .checkOnRequest(Invariants.properties(RaftInvariants.commitIndex()))
                 .asynchronous()
-                .settles(SETTLES)
+                .recoversWithin(SETTLES)
                 .maxClockSkew(options.maxClockSkew())
                 .tolerates(Fault.common(setup))
                 .tolerates(Fault.STORAGE, Fault.SKEW)

@@ -2,10 +2,10 @@ package dev.heddle.examples.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.api.internal.NodeStorage;
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.NodeDisk;
 import dev.heddle.raft.storage.TermAndVote;
+import dev.heddle.system.scenario.NodeStorage;
 import org.junit.jupiter.api.Test;
 
 class DiskStorageTest {

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.api.internal.ScenarioSetup;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.raft.config.Bug;
 import dev.heddle.raft.config.Need;
+import dev.heddle.system.definition.ScenarioSetup;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.api.internal.RandomDraws;
-import dev.heddle.api.internal.ScenarioSetup;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.raft.client.ChangeMembership;
@@ -14,6 +12,8 @@ import dev.heddle.raft.client.ClientRead;
 import dev.heddle.raft.client.TransferLeadership;
 import dev.heddle.raft.config.RaftFeatures;
 import dev.heddle.raft.log.ClientCommand;
+import dev.heddle.system.command.SeededSource;
+import dev.heddle.system.definition.ScenarioSetup;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -88,7 +88,7 @@ class RaftCommandsTest {
         RaftCommands commands = new RaftCommands(options, NODES);
         Rng rng = new Rng(1);
         String[] texts = new String[count];
-        Arrays.setAll(texts, i -> commands.next(new RandomDraws(rng, i)));
+        Arrays.setAll(texts, i -> commands.next(new SeededSource(rng, i)));
         return List.of(texts);
     }
 

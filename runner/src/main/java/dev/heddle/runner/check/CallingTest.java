@@ -1,6 +1,6 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.api.Check;
+import dev.heddle.api.fuzz.Fuzzer;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.verdict.TestStatus;
@@ -31,7 +31,7 @@ public record CallingTest(String testClass, String method, StackTraceElement[] s
     static CallingTest ofCaller(String scenario) {
         List<StackTraceElement> stack = Stream.of(new Throwable().getStackTrace())
                 .dropWhile(frame -> frame.getClassName().startsWith("dev.heddle.Heddle")
-                        || frame.getClassName().equals(Check.class.getName())
+                        || frame.getClassName().equals(Fuzzer.class.getName())
                         || frame.getClassName().startsWith(RUNNER))
                 .toList();
         StackTraceElement caller = stack.get(0);

@@ -1,7 +1,7 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.api.Check;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.Fuzzer;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.schedule.Header;
@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The settings of a check, and its parts. */
-public final class CheckSettings implements Check {
+public final class CheckSettings implements Fuzzer {
     /** The settings in the test's code. Tests may run in parallel, so a check has one worker by default. */
     private SettingValues own = SettingValues.NONE.with(Settings.JOBS, 1);
 
@@ -61,7 +61,7 @@ public final class CheckSettings implements Check {
     }
 
     @Override
-    public void check(ScenarioSupplier scenario) {
+    public void fuzz(ScenarioSupplier scenario) {
         ScenarioName name = ScenarioName.of(scenario);
         CallingTest test = CallingTest.ofCaller(name.method());
         for (TestCase one : cases(name, scenario.getClass(), test, System::getProperty)) {

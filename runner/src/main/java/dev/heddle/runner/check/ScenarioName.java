@@ -1,10 +1,10 @@
 package dev.heddle.runner.check;
 
 import dev.heddle.api.Scenario;
-import dev.heddle.api.ScenarioSupplier;
-import dev.heddle.api.internal.ScenarioMethods;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.runner.UsageException;
+import dev.heddle.system.definition.ScenarioMethods;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.util.Map;

@@ -36,7 +36,7 @@ import java.util.Map;
 
 /**
  * The table of all settings. A row makes a setting an option of the command line, a system property, an environment
- * variable, an element of Maven's configuration, a name for {@code Check.set}, and a row of docs/settings.md.
+ * variable, an element of Maven's configuration, a name for {@code Fuzzer.set}, and a row of docs/settings.md.
  */
 public final class Settings {
     private static final List<Setting<?>> ALL = new ArrayList<>();

@@ -102,7 +102,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         return when(tally.commands() > 0 && tally.answers() == 0 && extent().texts(Topic.HANDLED).isEmpty()
                 && extent().count(ExecutionEnd.FIND) == 0,
                 "the application handled none of " + Quantity.of(tally.commands(), "command") + "; check that their"
-                        + " receiver runs and takes them, or add Property.answersEachCommand for an explanation");
+                        + " receiver runs and takes them, or add Property.repliesToEachCommand for an explanation");
     }
 
     private Optional<String> nothingToCheck() {

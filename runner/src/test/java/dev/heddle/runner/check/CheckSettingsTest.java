@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.api.Fault;
-import dev.heddle.api.LatencyProfile;
-import dev.heddle.api.NetworkModel;
-import dev.heddle.api.TimingModel;
+import dev.heddle.api.fuzz.LatencyProfile;
+import dev.heddle.api.fuzz.NetworkModel;
+import dev.heddle.api.fuzz.TimingModel;
 import dev.heddle.runner.UsageException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class CheckSettingsTest {
         assertDoesNotThrow(() -> check.seed(-1).executions(2).time(Duration.ofMinutes(1))
                 .minimizeTime(Duration.ofMillis(5)).nodes(3).latency(Duration.ofNanos(50_000), Duration.ofSeconds(2))
                 .beginsAt(Instant.parse("2028-02-29T23:59:30Z")).faults().faults(Fault.CRASH, Fault.HALF_OPEN).rounds(2)
-                .bugs("a").targetOptions("a=1,2").invariants("a").skipInvariants("b").accept(file).jobs(2).corpus(file)
+                .bugs("a").targetOptions("a=1,2").properties("a").skipProperties("b").accept(file).jobs(2).corpus(file)
                 .schedule(file));
         Stream.of(NetworkModel.values()).forEach(check::network);
         Stream.of(TimingModel.values()).forEach(check::timing);

@@ -1,12 +1,12 @@
 package dev.heddle.kafka;
 
-import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.api.kafka.KafkaBrokers;
 import dev.heddle.api.kafka.KafkaRecord;
 import dev.heddle.api.kafka.Produce;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.tls.Certificates;
+import dev.heddle.system.reflection.Internals;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package dev.heddle.kafka;
 
-import dev.heddle.api.internal.ReadStates;
 import dev.heddle.api.kafka.KafkaRecord;
 import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.system.property.NodeDownException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,7 +120,7 @@ final class PartitionLog {
      */
     List<KafkaRecord> records(boolean withOpen) {
         if (leader == null) {
-            throw new ReadStates.NodeDownException(List.of(), name + " has no leader");
+            throw new NodeDownException(List.of(), name + " has no leader");
         }
         return withOpen ? notAborted : committed;
     }

@@ -52,7 +52,7 @@ final class KafkaScenarios {
                 setup.bug("repeats", "billing is not idempotent"), setup.bug("reverses", "a batch is read backwards"));
         String protocol = setup.option("protocol", "classic|consumer", "the protocol of the group", "classic");
         var kafka = Kafka.at(ADDRESS).topic("orders", 2);
-        var invoices = Scenario.standIn(Invoices.class, () -> new InvoiceList(new ArrayList<>()));
+        var invoices = Scenario.fake(Invoices.class, () -> new InvoiceList(new ArrayList<>()));
         var billing = kafka.processing("orders", s -> s.of(invoices).all());
         return withOrders(Scenario.processes(2, () -> bill(invoices.client(), protocol, mistakes)), kafka)
                 .check(billing.atLeastOnce(RECOVERY), billing.atMostOnce(), billing.inKeyOrder())
@@ -60,7 +60,7 @@ final class KafkaScenarios {
                         .committedOffsets("billing", "orders").values().stream().mapToLong(offset -> offset).sum());
     }
 
-    private static Scenario withOrders(Scenario scenario, Kafka kafka) {
+    private static Scenario withOrders(dev.heddle.api.ProcessScenario scenario, Kafka kafka) {
         return scenario.uses(kafka).runsFor(Duration.ofSeconds(60))
                 .clientsSend(kafka.servers(), rng -> new Produce("orders", rng.oneOf("ann", "eve"), "o" + rng.number()))
                 .tolerates(Fault.CRASH, Fault.PARTITION, Fault.PAUSE);
@@ -143,10 +143,10 @@ final class KafkaScenarios {
     /** A consumer reads the bytes and the header of each record through TLS. */
     static Scenario encrypted() {
         var kafka = Kafka.at(ADDRESS).topic("orders", 1).tls();
-        var invoices = Scenario.standIn(Invoices.class, () -> new InvoiceList(new ArrayList<>()));
+        var invoices = Scenario.fake(Invoices.class, () -> new InvoiceList(new ArrayList<>()));
         return Scenario.processes(1, () -> describe(invoices.client())).uses(kafka).rounds(1)
                 .clientsSend(kafka.servers(),
-                        rng -> Produce.ofBytes("orders", null, new byte[] {0, -1}).header("trace", "t1"))
+                        rng -> Produce.ofBytes("orders", null, new byte[] {0, -1}).withHeader("trace", "t1"))
                 .runsFor(Duration.ofSeconds(5))
                 .eventually("all-read", RECOVERY, s -> s.of(invoices).all().size() == kafka.records("orders").size()
                         && s.of(invoices).all().stream().allMatch("[0, -1] t1"::equals));

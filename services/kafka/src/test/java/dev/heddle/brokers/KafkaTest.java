@@ -62,12 +62,12 @@ class KafkaTest {
 
     @Test
     void clientsAndBrokersUseTheirNativeCompressors() {
-        Heddle.settings().seed(1).executions(2).check(KafkaScenarios::compression);
+        Heddle.settings().seed(1).executions(2).fuzz(KafkaScenarios::compression);
     }
 
     @Test
     void aRecordKeepsItsBytesAndHeadersThroughTls() {
-        Heddle.settings().seed(1).executions(2).check(KafkaScenarios::encrypted);
+        Heddle.settings().seed(1).executions(2).fuzz(KafkaScenarios::encrypted);
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.Heddle;
 import dev.heddle.api.Program;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.api.kafka.Kafka;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ class ServerTest {
 
     /** The application connects at once, and fails if the server is not there yet. */
     private static Scenario askingFor(Program program) {
-        var answers = Scenario.standIn(Appendable.class, StringBuilder::new);
+        var answers = Scenario.fake(Appendable.class, StringBuilder::new);
         var server = Scenario.server("zk", program, "/etc/zoo.cfg").host("zk.example.com")
                 .file("/etc/zoo.cfg", "clientPort=2181\ndataDir=/var/lib/zookeeper");
         return Scenario.processes(Scenario.process("app", arguments -> {
@@ -38,14 +38,14 @@ class ServerTest {
     }
 
     private static void assertRefused(String message, ScenarioSupplier scenario) {
-        var refused = assertThrows(RuntimeException.class, () -> Heddle.settings().executions(1).check(scenario));
+        var refused = assertThrows(RuntimeException.class, () -> Heddle.settings().executions(1).fuzz(scenario));
         assertTrue(refused.getMessage().contains(message), refused.getMessage());
     }
 
     @Test
     void aServerRunsFromItsOwnJarsBeforeTheApplicationStarts() {
         assertThrows(ClassNotFoundException.class, () -> Class.forName("org.apache.zookeeper.ZooKeeper"));
-        Heddle.settings().executions(3).check(() -> askingFor(zooKeeper("ZooKeeperServerMain")));
+        Heddle.settings().executions(3).fuzz(() -> askingFor(zooKeeper("ZooKeeperServerMain")));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.heddle.postgres;
 
-import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.jvm.service.ServiceProcess;
@@ -10,6 +9,7 @@ import dev.heddle.lockstep.RealWorld;
 import dev.heddle.lockstep.RunawayException;
 import dev.heddle.postgres.AdminSession.QueryResult;
 import dev.heddle.postgres.WireMessage.ServerError;
+import dev.heddle.system.property.NodeDownException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,7 @@ public final class CommittedRows {
     /**
      * Returns the rows of a query.
      *
-     * @throws ReadStates.NodeDownException if the query cannot run now, but may run later
+     * @throws NodeDownException if the query cannot run now, but may run later
      * @throws HookError if the query is invalid
      */
     public List<List<Object>> rows(String database, String sql) {
@@ -93,7 +93,7 @@ public final class CommittedRows {
             results.put(query, cached);
         }
         if (cached.result.error().isPresent()) {
-            throw new ReadStates.NodeDownException(List.of(),
+            throw new NodeDownException(List.of(),
                     "the query '" + sql + "' fails: " + cached.result.error().get());
         }
         return cached.result.rows();

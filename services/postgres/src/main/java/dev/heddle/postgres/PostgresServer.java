@@ -1,6 +1,5 @@
 package dev.heddle.postgres;
 
-import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.World;
@@ -13,6 +12,7 @@ import dev.heddle.lockstep.LockstepService;
 import dev.heddle.lockstep.ProcessTree;
 import dev.heddle.lockstep.RealWorld;
 import dev.heddle.lockstep.ServerDirectory;
+import dev.heddle.system.property.NodeDownException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -107,7 +107,7 @@ public final class PostgresServer {
     /** Returns the reader for properties. Ends the evaluation of the calling property if the server is down. */
     public CommittedRows reader() {
         if (service == null || !service.isServing()) {
-            throw new ReadStates.NodeDownException(List.of(host == null ? PRODUCT : host.owner().name()),
+            throw new NodeDownException(List.of(host == null ? PRODUCT : host.owner().name()),
                     "PostgreSQL is not running");
         }
         return reader;

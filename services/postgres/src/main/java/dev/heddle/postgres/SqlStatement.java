@@ -2,7 +2,7 @@ package dev.heddle.postgres;
 
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.Excerpt;
-import dev.heddle.system.service.SqlText;
+import dev.heddle.jdbc.SqlText;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.regex.Matcher;

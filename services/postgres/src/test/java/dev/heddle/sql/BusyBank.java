@@ -57,7 +57,7 @@ final class BusyBank {
     static Scenario scenario() {
         var database = Postgres.at(URL).sql(SCHEMA).setting("lock_timeout", "1500ms")
                 .setting("idle_in_transaction_session_timeout", "5s");
-        var transcript = Scenario.standIn(Transcript.class, () -> new KeptTranscript(new ArrayList<>()));
+        var transcript = Scenario.fake(Transcript.class, () -> new KeptTranscript(new ArrayList<>()));
         String directory = System.getProperty("bank.transcripts");
         return Scenario.processes(3, () -> work(transcript.client())).uses(database).runsFor(Duration.ofSeconds(15))
                 .tolerates(Fault.CRASH, Fault.SHUTDOWN, Fault.PARTITION, Fault.SERVICE, Fault.SLOW_SERVICE,

@@ -104,7 +104,7 @@ final class ClassicMistakes {
                 .clientsSend(rng -> "POST /r" + rng.number());
     }
 
-    private static Scenario withFaults(Scenario scenario, Postgres database) {
+    private static Scenario withFaults(dev.heddle.api.ProcessScenario scenario, Postgres database) {
         return scenario.uses(database).runsFor(Duration.ofSeconds(30)).tolerates(Fault.CRASH, Fault.SHUTDOWN,
                 Fault.PARTITION, Fault.SERVICE, Fault.SLOW_SERVICE, Fault.TOO_MANY_CONNECTIONS);
     }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.Heddle;
 import dev.heddle.api.Fault;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.api.postgres.Postgres;
 import dev.heddle.postgres.PostgresServer;
 import java.io.IOException;
@@ -52,7 +52,7 @@ class PostgresTest {
     }
 
     private static void passes(ScenarioSupplier scenario) {
-        Heddle.settings().seed(1).executions(1).check(scenario);
+        Heddle.settings().seed(1).executions(1).fuzz(scenario);
     }
 
     private static String fails(String fact, ScenarioSupplier scenario) {
@@ -246,7 +246,7 @@ class PostgresTest {
 
     @Test
     void aMainMethodThatLosesItsConnectionStartsAgain() {
-        Heddle.settings().seed(1).executions(10).check(() -> Scenario.processes(1, () -> {
+        Heddle.settings().seed(1).executions(10).fuzz(() -> Scenario.processes(1, () -> {
             try (Connection connection = DriverManager.getConnection(URL + "?socketTimeout=2", "ann", "")) {
                 while (true) {
                     run(connection, "SELECT pg_sleep(1)");
@@ -269,7 +269,7 @@ class PostgresTest {
         passes(() -> running(Postgres.at(URL).sql("CREATE SEQUENCE starts"), connection -> {
             Thread.sleep(2000);
             assertEquals("[[2]]", run(connection, "SELECT nextval('starts')"));
-        }).runsFor(Duration.ofMinutes(1)).skipInvariants("no-uncaught-exception"));
+        }).runsFor(Duration.ofMinutes(1)).skipProperties("no-uncaught-exception"));
     }
 
     @Test

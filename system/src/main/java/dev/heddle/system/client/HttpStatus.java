@@ -1,6 +1,6 @@
 package dev.heddle.system.client;
 
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import java.lang.reflect.Method;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -15,7 +15,7 @@ final class HttpStatus {
 
     /** Returns the status, or 0 if the object is null or no known kind of response. */
     static int of(Object response) {
-        if (response instanceof HttpAnswer answer) {
+        if (response instanceof HttpReply answer) {
             return answer.status();
         } else if (response instanceof HttpResponse<?> ofJdk) {
             return ofJdk.statusCode();

@@ -2,8 +2,6 @@ package dev.heddle.system.client;
 
 import dev.heddle.api.HttpSession;
 import dev.heddle.api.Session;
-import dev.heddle.api.internal.RandomDraws;
-import dev.heddle.api.internal.SessionEnd;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Reply;
@@ -17,6 +15,8 @@ import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.system.command.SeededSource;
+import dev.heddle.system.command.SessionEnd;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -77,7 +77,7 @@ final class RunningSession implements Session {
 
     @Override
     public int between(int low, int high) {
-        int drawn = new RandomDraws(rng, number).between(low, high);
+        int drawn = new SeededSource(rng, number).between(low, high);
         return plan.seed() == 0 ? low : drawn;
     }
 

@@ -1,11 +1,10 @@
 package dev.heddle.system.client;
 
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.HttpSession;
-import dev.heddle.api.internal.http.HttpMessage;
-import dev.heddle.api.internal.http.HttpParser;
-import dev.heddle.api.internal.http.JsonBodies;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.system.http.HttpMessage;
+import dev.heddle.system.http.HttpParser;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.HttpCookie;
@@ -57,20 +56,19 @@ final class SessionHttpClient implements HttpSession {
     }
 
     @Override
-    public HttpAnswer send(String method, String path, Object body) throws IOException {
-        String text = body == null ? "" : body instanceof String plain ? plain : JsonBodies.write(body);
+    public HttpReply sendText(String method, String path, String text) throws IOException {
         // A read-back needs the headers and cookies of this call, even after the session has logged out.
         SessionHttpClient reader = new SessionHttpClient(session, servers);
         reader.headers.putAll(headers);
         reader.timeoutMillis = timeoutMillis;
         return session.record((method + " " + path + " " + text).strip(), reader, () -> {
-            HttpAnswer answer = exchange(method, path, text);
+            HttpReply answer = exchange(method, path, text);
             reader.cookies.putAll(cookies);
             return answer;
         });
     }
 
-    HttpAnswer exchange(String method, String path, String body) throws IOException {
+    HttpReply exchange(String method, String path, String body) throws IOException {
         URI server = servers.run();
         Map<String, String> all = HttpMessage.newHeaders();
         all.put("Host", server.getAuthority());
@@ -86,7 +84,7 @@ final class SessionHttpClient implements HttpSession {
             response.headers().getOrDefault("Set-Cookie", "").lines().flatMap(line -> HttpCookie.parse(line).stream())
                     .forEach(cookie -> cookies.compute(
                             cookie.getName(), (name, old) -> cookie.getMaxAge() == 0 ? null : cookie.getValue()));
-            return new HttpAnswer(Integer.parseInt(response.word(1)), response.text(), response.headers());
+            return new HttpReply(Integer.parseInt(response.word(1)), response.text(), response.headers());
         }
     }
 

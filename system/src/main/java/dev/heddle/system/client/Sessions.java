@@ -1,9 +1,6 @@
 package dev.heddle.system.client;
 
 import dev.heddle.api.Session;
-import dev.heddle.api.internal.ClientCommands;
-import dev.heddle.api.internal.SessionCalls;
-import dev.heddle.api.internal.SessionEnd;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Response;
@@ -24,6 +21,9 @@ import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.FutureCalls;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.command.ClientCommands;
+import dev.heddle.system.command.SessionCalls;
+import dev.heddle.system.command.SessionEnd;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.system.definition.Definition;
 import dev.heddle.system.journal.Database;
 import dev.heddle.system.journal.StoredObject;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ public final class ClusterEnvironment {
         this.scenario = scenario;
         processes = new ActorProcess[world.size()];
         members = world.nodes().stream().filter(node -> scenario.canBeMember(node.index())).toList();
-        addresses = new NodeAddresses(members, scenario.identicalNodes, tcp);
+        addresses = new NodeAddresses(members, scenario.spec.identicalNodes, tcp);
         discovery = new Discovery(world, members, node -> processes[node.index()]);
     }
 

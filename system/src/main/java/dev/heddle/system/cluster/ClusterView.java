@@ -1,10 +1,10 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.api.internal.ProcessView;
-import dev.heddle.api.internal.reflection.Internals;
-import dev.heddle.api.internal.reflection.Scala;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.log.Clause;
+import dev.heddle.system.property.ProcessView;
+import dev.heddle.system.reflection.Internals;
+import dev.heddle.system.reflection.Scala;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.system.definition.Definition;
 import java.util.List;
 import java.util.stream.IntStream;
 

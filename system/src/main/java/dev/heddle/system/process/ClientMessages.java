@@ -1,13 +1,13 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.Client;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.command.Translation;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.codec.Translation;
+import dev.heddle.system.definition.Definition;
 
 /** The commands and answers of clients in the classes of one process. */
 public final class ClientMessages {

@@ -1,8 +1,7 @@
 package dev.heddle.system.process;
 
-import dev.heddle.api.HttpAnswer;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.api.HttpReply;
+import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Response;
@@ -12,6 +11,7 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.system.client.Sessions;
+import dev.heddle.system.definition.Definition;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class CommandRouter {
     private final ProcessHost host;
     private final SimulatedProcess process;
     private final Definition scenario;
-    private final ProcessSettings.Companion companion;
+    private final ProcessSpec.Settings.Companion companion;
     private final Sessions sessions;
     private final Port port;
     private final List<ArrivedCommand> waiting = new ArrayList<>();
@@ -104,7 +104,7 @@ final class CommandRouter {
         } else {
             request.send(tcp.connectClient(process.node(), ports.get(0)), ports.get(0),
                     response -> answer(command.arrived(),
-                            new HttpAnswer(Integer.parseInt(response.word(1)), response.text())));
+                            new HttpReply(Integer.parseInt(response.word(1)), response.text())));
         }
     }
 
@@ -112,7 +112,7 @@ final class CommandRouter {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
             boolean error = answer instanceof Throwable
-                    || answer instanceof HttpAnswer http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
+                    || answer instanceof HttpReply http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
             port.respond(new Response(from, command.from(), command.operation(),
                     scenario.clientCommands().reply(answer, error, null)));
         }

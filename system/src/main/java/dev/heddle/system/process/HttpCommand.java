@@ -1,8 +1,8 @@
 package dev.heddle.system.process;
 
-import dev.heddle.api.internal.http.HttpMessage;
-import dev.heddle.api.internal.http.HttpParser;
 import dev.heddle.jvm.net.Connection;
+import dev.heddle.system.http.HttpMessage;
+import dev.heddle.system.http.HttpParser;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;

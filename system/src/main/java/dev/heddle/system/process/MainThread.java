@@ -1,8 +1,7 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.ApplicationMain;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.ProcessEnded;
@@ -17,6 +16,7 @@ import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.tls.Certificates;
+import dev.heddle.system.definition.Definition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ final class MainThread {
 
     /** Runs the start-up code. Returns the receiver of commands that a launcher has chosen, or null. */
     private Object startApplication() throws Exception {
-        ProcessSettings settings = scenario.process(node.index());
+        ProcessSpec.Settings settings = scenario.process(node.index());
         settings.properties.forEach(System::setProperty);
         for (Map.Entry<String, String> file : settings.files.entrySet()) {
             write(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
@@ -74,7 +74,7 @@ final class MainThread {
             write(store.getKey(), Certificates.keyStore(names, store.getValue()));
         }
         if (usesLauncher()) {
-            return scenario.launcher.get();
+            return scenario.spec.launcher.get();
         }
         router.open();
         main.run(settings.arguments.toArray(String[]::new));
@@ -88,7 +88,7 @@ final class MainThread {
     }
 
     private boolean usesLauncher() {
-        return scenario.launcher != null && scenario.process(node.index()).program == null
+        return scenario.spec.launcher != null && scenario.process(node.index()).program == null
                 && node.version() != AppVersion.OLD && !node.isService() && !node.isClient();
     }
 
@@ -151,7 +151,7 @@ final class MainThread {
         boolean idle = !host.plugin.isActive() && !host.process().hasThreads();
         // An immediate end is a mistake in the scenario. If time has passed, the process is a batch job that has done
         // its work.
-        if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.identicalNodes) {
+        if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.spec.identicalNodes) {
             throw HookError.wrong("the application on " + node.name(), "has ended at once; start its actor system or a"
                     + " non-daemon thread" + recentOutput(port, "; "));
         }

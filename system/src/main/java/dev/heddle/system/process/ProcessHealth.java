@@ -1,11 +1,11 @@
 package dev.heddle.system.process;
 
-import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.FutureCalls;
+import dev.heddle.system.definition.Definition;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -131,7 +131,7 @@ final class ProcessHealth {
 
     /** Returns the sign of a failed start with its remedy, as a clause that begins with "it". */
     Optional<String> problem() {
-        if (hasServed() || !fatal && scenario.ready != null && world.readiness().reached()) {
+        if (hasServed() || !fatal && scenario.spec.ready != null && world.readiness().reached()) {
             return Optional.empty();
         }
         Optional<String> peer = host.process().missingPeer();

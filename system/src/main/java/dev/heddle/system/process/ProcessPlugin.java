@@ -1,6 +1,6 @@
 package dev.heddle.system.process;
 
-import dev.heddle.api.internal.ProcessView;
+import dev.heddle.system.property.ProcessView;
 
 /** The part of a plug-in that lives in one process. The defaults describe a process without a plug-in. */
 public interface ProcessPlugin {

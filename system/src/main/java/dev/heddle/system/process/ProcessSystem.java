@@ -1,6 +1,6 @@
 package dev.heddle.system.process;
 
-import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
@@ -73,14 +73,15 @@ public final class ProcessSystem extends ScenarioSystem {
         Supplier<Stream<ProcessHost>> application =
                 () -> Stream.of(hosts).filter(host -> host != null && !host.process().node().isServer());
         return new Sessions(
-                definition.clientCommands(), new ApplicationPorts(application, definition.ready != null), world.port());
+                definition.clientCommands(), new ApplicationPorts(application, definition.spec.ready != null),
+                world.port());
     }
 
     @Override
     protected void startNode(Node node) {
         long seed = world.port().random().nextLong();
         SimulatedProcess process = jvm.start(node, newStatics(() -> seed, false));
-        ProcessSettings settings = definition.process(node.index());
+        ProcessSpec.Settings settings = definition.process(node.index());
         Installation installation = installations.get(node.index()).of(node.version());
         process.loadsFrom(installation.loader());
         process.runsAlone(settings.environment);

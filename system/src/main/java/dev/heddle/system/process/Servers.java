@@ -1,12 +1,12 @@
 package dev.heddle.system.process;
 
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.ProcessSettings;
+import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.system.definition.Definition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +46,7 @@ final class Servers {
     }
 
     private boolean isReady(Node server) {
-        ProcessSettings.Companion companion = scenario.process(server.index()).companion;
+        ProcessSpec.Settings.Companion companion = scenario.process(server.index()).companion;
         return server.up() && (companion == null ? !tcp.portsOf(server).isEmpty() : companion.isReady());
     }
 

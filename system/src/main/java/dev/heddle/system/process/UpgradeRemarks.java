@@ -1,11 +1,11 @@
 package dev.heddle.system.process;
 
-import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.strategy.Rollout;
 import dev.heddle.harness.world.World;
+import dev.heddle.system.definition.Definition;
 
 /** The remarks by which the result of a search names the stages of an upgrade that no execution has reached. */
 record UpgradeRemarks(World world, Definition scenario) {
@@ -25,7 +25,7 @@ record UpgradeRemarks(World world, Definition scenario) {
         if (node.version() == AppVersion.NEW) {
             recordStage(!runs(AppVersion.OLD), NOT_COMPLETED);
             recordStage(false, FAST);
-            recordStage(!scenario.realRemoting, ONLY_LOGGED);
+            recordStage(!scenario.spec.realRemoting, ONLY_LOGGED);
             if (scenario.commands() != null && runs(AppVersion.OLD)) {
                 recordStage(false, NO_COMMAND);
             }

@@ -1,7 +1,7 @@
 package dev.heddle.system.scenario;
 
-import dev.heddle.api.internal.Definition;
 import dev.heddle.jvm.StaticState;
+import dev.heddle.system.definition.Definition;
 
 /**
  * A scenario whose method has run.

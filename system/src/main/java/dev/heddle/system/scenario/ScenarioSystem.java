@@ -2,8 +2,6 @@ package dev.heddle.system.scenario;
 
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.Hooks;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
@@ -11,6 +9,8 @@ import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticState;
+import dev.heddle.system.definition.Definition;
+import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.service.ServiceCalls;
 import java.util.function.LongSupplier;
 
@@ -41,7 +41,7 @@ public abstract class ScenarioSystem implements TargetSystem {
 
     @Override
     public final void start(Node node) {
-        observe(() -> definition.services().forEach(services::start));
+        observe(() -> definition.spec.services.forEach(services::start));
         startNode(node);
     }
 

@@ -2,35 +2,34 @@ package dev.heddle.system.service;
 
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
-import dev.heddle.api.internal.Hooks;
-import dev.heddle.api.internal.SharedDatabases;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.event.TaskKind;
+import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.time.Instant;
+import dev.heddle.system.reflection.Hooks;
+import dev.heddle.system.reflection.Internals;
+import dev.heddle.system.reflection.Scala;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The network between the nodes and the simulated services of a scenario. */
-public final class ServiceCalls implements ServiceContext, SharedDatabases {
-
-    private static final long RETRY_NANOS = 100_000_000;
-
+public final class ServiceCalls implements ServiceContext {
     private final SimulatedJvm jvm;
     /** The services that have started in this execution. */
     private final List<Service<?>> started = new ArrayList<>();
     private final Map<Node, List<Runnable>> cleanups = new HashMap<>();
-    private final List<SqlServer> databases = new ArrayList<>();
+    private final List<Object> servers = new ArrayList<>();
 
     public ServiceCalls(SimulatedJvm jvm) {
         this.jvm = jvm;
@@ -67,64 +66,63 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     }
 
     @Override
-    public void share(SqlServer server) {
-        databases.add(server);
-        jvm.shareDatabase();
-    }
-
-    /** Returns the services of the running code's scenario, or null. */
-    private static ServiceCalls current() {
-        Carrier carrier = Carrier.current();
-        return carrier != null && carrier.process().jvm().attachment() instanceof ServiceCalls calls ? calls : null;
-    }
-
-    private Optional<SqlServer> databaseAt(String url) {
-        return databases.stream().filter(database -> database.serves(url)).findFirst();
-    }
-
-    /** Returns true if a text is the JDBC URL of a database in the running code's scenario. */
-    public static boolean hasDatabase(String url) {
-        return url != null && current() != null && current().databaseAt(url).isPresent();
-    }
-
-    /** Connects the running code to a database for which {@link #hasDatabase} is true. */
-    public static Connection connect(String url) throws SQLException {
-        ServiceCalls calls = current();
-        SqlSession session = calls.databaseAt(url).orElseThrow().connect(url);
-        if (SimulatedThread.currentOwner() == null) {
-            return session.connection();
+    public Object invoke(Service<?> service, Method method, Object[] arguments) throws Throwable {
+        SimulatedThread caller = SimulatedThread.current();
+        if (caller != null && caller.owner() != null && !caller.owner().node().up()) {
+            // The code of a crashed node is being unwound, and must have no effect.
+            throw new ProcessEnded();
         }
-        RemoteSession remote = new RemoteSession(session, calls);
-        // The session ends in the background process, because an observer could not wake the threads that wait for the
-        // session's locks.
-        calls.onCrash(() -> calls.jvm.background().run(null, () -> remote.broken("the node has crashed", null)));
-        return RemoteJdbc.of(remote);
+        Object result = caller == null
+                ? Internals.call(method, service.state(), arguments)
+                : callAtomically(caller, service, method, arguments);
+        if (result == null || !(result instanceof CompletionStage<?> || Scala.isFuture(result))) {
+            return result;
+        }
+        CompletionStage<Void> arrived = transmit(TaskKind.CALLBACK.label(service + "." + method.getName()
+                + Stream.ofNullable(arguments).flatMap(Stream::of).map(ObjectText::of)
+                        .collect(Collectors.joining(", ", "(", ")"))));
+        return result instanceof CompletionStage<?> stage ? after(arrived, stage) : Scala.after(arrived, result);
     }
 
-    /** Returns the URL of one of H2's data sources. */
-    public static String urlOf(Object source) throws SQLException {
+    /** Calls the fake without preemption, so that it acts like the thread-safe service that it replaces. */
+    private static Object callAtomically(SimulatedThread caller, Service<?> service, Method method, Object[] arguments)
+            throws Throwable {
+        Runnable end = caller.withoutPreemption();
         try {
-            return (String) source.getClass().getMethod("getURL").invoke(source);
-        } catch (ReflectiveOperationException e) {
-            throw new SQLException("cannot read the URL of " + source, e);
+            caller.process().jvm().races().ignoreIn(service.state().getClass());
+            return Internals.call(method, service.state(), arguments);
+        } finally {
+            end.run();
         }
     }
 
-    /** Lets a statement wait before it tries again to write a key that another transaction has not committed. */
-    public static void awaitOtherTransaction() {
-        if (SimulatedThread.currentOwner() != null && sharesDatabase()) {
-            LockSupport.parkNanos(RETRY_NANOS);
-        }
+    /**
+     * Returns a stage that completes with the result once the reply has arrived. Unlike {@code thenCompose}, does not
+     * wrap its exception.
+     */
+    private static <V> CompletionStage<V> after(CompletionStage<Void> arrived, CompletionStage<V> result) {
+        CompletableFuture<V> reply = new CompletableFuture<>();
+        arrived.whenComplete((none, lost) -> (lost == null ? result : CompletableFuture.<V>failedFuture(lost))
+                .whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        reply.complete(value);
+                    } else {
+                        reply.completeExceptionally(failure);
+                    }
+                }));
+        return reply;
     }
 
-    /** Returns true if the running code's scenario has an embedded database. */
-    public static boolean sharesDatabase() {
-        return current() != null && !current().databases.isEmpty();
+    /** Registers the server of an embedded service for this execution, so that advice can find it. */
+    public void register(Object server) {
+        servers.add(server);
     }
 
-    /** Returns the time of a clock that no fault skews. */
-    public static Instant databaseTime() {
-        return Instant.ofEpochSecond(0, current().jvm.background().machine().wallNanos());
+    /** Returns the registered servers of a type in the running code's scenario, or none outside of a scenario. */
+    public static <T> Stream<T> registered(Class<T> type) {
+        Carrier carrier = Carrier.current();
+        return carrier != null && carrier.process().jvm().attachment() instanceof ServiceCalls calls
+                ? calls.servers.stream().filter(type::isInstance).map(type::cast) : Stream.empty();
     }
 
     /** Called after a node has crashed. */
@@ -136,7 +134,7 @@ public final class ServiceCalls implements ServiceContext, SharedDatabases {
     /** Forgets the last execution. */
     public void reset() {
         started.clear();
-        databases.clear();
+        servers.clear();
         cleanups.clear();
     }
 }

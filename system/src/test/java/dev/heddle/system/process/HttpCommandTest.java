@@ -3,7 +3,7 @@ package dev.heddle.system.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.heddle.api.internal.http.HttpParser;
+import dev.heddle.system.http.HttpParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -103,21 +103,30 @@ class DependencyTest {
 
     @Test
     void processesAndTheApiKnowNoActorLibrary() {
-        noClasses().that().resideInAnyPackage("dev.heddle.api", "dev.heddle.api.internal..", "dev.heddle.system..")
+        noClasses().that().resideInAnyPackage("dev.heddle.api", "dev.heddle.jdbc", "dev.heddle.system..")
                 .should().dependOnClassesThat(resideInAnyPackage(
                         "akka..", "scala..", "com.typesafe..", "dev.heddle.akka..", "dev.heddle.api.akka.."))
+                .check(CLASSES);
+    }
+
+    /** The API takes only the faults of a network, a kind of error and a marker from the engine. */
+    @Test
+    void theApiOnlyDescribes() {
+        noClasses().that().resideInAnyPackage("dev.heddle.api", "dev.heddle.api.fuzz", "dev.heddle.api.experimental")
+                .should().dependOnClassesThat(resideInAnyPackage("dev.heddle.system..", "dev.heddle.jvm..",
+                        "dev.heddle.loading..", "dev.heddle.invariants..", "dev.heddle.harness.invariant.."))
                 .check(CLASSES);
     }
 
     @Test
     void theApiShowsOnlyItsOwnTypes() {
         List<String> shown = CLASSES.stream()
-                .filter(type -> type.getPackageName().matches("dev\\.heddle\\.api(\\.akka|\\.service)?")
+                .filter(type -> type.getPackageName().matches("dev\\.heddle\\.api(\\.\\w+)?")
                         && type.getModifiers().contains(JavaModifier.PUBLIC))
                 .flatMap(type -> type.getMembers().stream())
                 .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC))
                 .filter(member -> member.getAllInvolvedRawTypes().stream().map(JavaClass::getPackageName)
-                        .anyMatch(name -> name.matches("dev\\.heddle\\.(?!api(\\.akka|\\.service)?$).*")))
+                        .anyMatch(name -> name.matches("dev\\.heddle\\.(?!api(\\.\\w+)?$).*")))
                 .map(JavaMember::getFullName).sorted().toList();
         assertEquals(List.of(), shown);
     }
@@ -164,11 +173,7 @@ class DependencyTest {
 
     @Test
     void packagesHaveNoCycles() {
-        // The internal packages of the API hold what would be package-private if they were one package.
-        slices().matching("dev.heddle.(**)").should().beFreeOfCycles()
-                .ignoreDependency(resideInAPackage("dev.heddle.api.internal.."),
-                        resideInAnyPackage("dev.heddle.api", "dev.heddle.api.service"))
-                .check(CLASSES);
+        slices().matching("dev.heddle.(**)").should().beFreeOfCycles().check(CLASSES);
     }
 
     /** A class and its nested classes count as one. */

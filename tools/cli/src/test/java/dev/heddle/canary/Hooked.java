@@ -6,7 +6,7 @@ import akka.actor.AbstractActor;
 import akka.actor.Props;
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
-import dev.heddle.api.Draws;
+import dev.heddle.api.RandomSource;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.akka.NodeContext;
@@ -53,7 +53,7 @@ final class Hooked {
 
     private final class Told implements Commands {
         @Override
-        public String next(Draws rng) {
+        public String next(RandomSource rng) {
             trip("next");
             return "go";
         }

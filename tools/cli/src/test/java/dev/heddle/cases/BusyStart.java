@@ -18,7 +18,7 @@ public final class BusyStart {
     private BusyStart() {}
 
     static Scenario scenario() {
-        var tasks = Scenario.standIn(IntUnaryOperator.class, () -> new AtomicInteger()::addAndGet);
+        var tasks = Scenario.fake(IntUnaryOperator.class, () -> new AtomicInteger()::addAndGet);
         return Scenario.processes(1, () -> {
             ExecutorService pool = Executors.newCachedThreadPool();
             ScheduledExecutorService timer = Executors.newScheduledThreadPool(2);

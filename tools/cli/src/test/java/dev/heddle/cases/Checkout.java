@@ -33,7 +33,7 @@ final class Checkout {
     }
 
     Scenario checkout() {
-        var payments = Scenario.standIn(Payments.class, () -> () -> CompletableFuture.completedFuture("paid"));
+        var payments = Scenario.fake(Payments.class, () -> () -> CompletableFuture.completedFuture("paid"));
         var shop = node("shop", n -> new Shop(n.use(payments)));
         return Scenario.of(shop)
                 .clientsSend(rng -> "order")

@@ -1,6 +1,6 @@
 package dev.heddle.cases;
 
-import static dev.heddle.api.Property.answersAgain;
+import static dev.heddle.api.Property.repliesAgain;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActorWithTimers;
@@ -25,6 +25,6 @@ final class EndlessRetries {
     Scenario retrier() {
         return Scenario.of(node("n1", n -> new Retrier()))
                 .clientsSend(rng -> "request")
-                .check(answersAgain(Duration.ofMinutes(1), rng -> "request"));
+                .check(repliesAgain(Duration.ofMinutes(1), rng -> "request"));
     }
 }

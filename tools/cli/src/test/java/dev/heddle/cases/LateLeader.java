@@ -1,6 +1,6 @@
 package dev.heddle.cases;
 
-import static dev.heddle.api.Property.answersAgain;
+import static dev.heddle.api.Property.repliesAgain;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActorWithTimers;
@@ -32,6 +32,6 @@ final class LateLeader {
     Scenario servers() {
         return Scenario.of(Scenario.nodes(10, i -> node("n" + i, n -> new Server(i == 5))))
                 .clientsSend(rng -> "request")
-                .check(answersAgain(Duration.ofSeconds(10), rng -> "request"));
+                .check(repliesAgain(Duration.ofSeconds(10), rng -> "request"));
     }
 }

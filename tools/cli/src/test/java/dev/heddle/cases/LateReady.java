@@ -32,7 +32,7 @@ final class LateReady {
                 .runsFor(Duration.ofSeconds(90))
                 .clientsSend(rng -> "write")
                 .maxCommands(1)
-                .never("wrong-answer", s -> s.answers(String.class).contains("wrong"));
+                .never("wrong-answer", s -> s.replies(String.class).contains("wrong"));
     }
 
     private static Scenario electedAfter(Duration election) {
@@ -42,11 +42,11 @@ final class LateReady {
 
     Scenario patient() {
         return electedAfter(Duration.ofMinutes(3))
-                .never("refused", s -> s.answers(String.class).contains("not ready"));
+                .never("refused", s -> s.replies(String.class).contains("not ready"));
     }
 
     Scenario unanswered() {
-        return electedAfter(Duration.ofMinutes(3)).always("silent", s -> s.answers(String.class).isEmpty());
+        return electedAfter(Duration.ofMinutes(3)).always("silent", s -> s.replies(String.class).isEmpty());
     }
 
     Scenario hopeless() {

@@ -1,6 +1,6 @@
 package dev.heddle.cases;
 
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActor;
@@ -20,6 +20,6 @@ final class Livelock {
         return Scenario.of(node("n1", n -> new Forwarder()))
                 .clientsSend(rng -> "request")
                 .maxCommands(1)
-                .check(answersEachCommand(Duration.ofSeconds(1)));
+                .check(repliesToEachCommand(Duration.ofSeconds(1)));
     }
 }

@@ -3,14 +3,14 @@ package dev.heddle.cases;
 import static dev.heddle.api.Fault.CRASH;
 import static dev.heddle.api.Fault.SCALE_OUT;
 import static dev.heddle.api.Property.acknowledgedCommandsSurvive;
-import static dev.heddle.api.Property.answersAgain;
+import static dev.heddle.api.Property.repliesAgain;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActorWithTimers;
-import dev.heddle.api.Disk;
 import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
+import dev.heddle.api.experimental.Disk;
 import java.time.Duration;
 import java.util.List;
 
@@ -67,7 +67,7 @@ final class Notebook {
         return Scenario.of(Scenario.nodes(2, i -> node("n" + i, n -> new Keeper(n.disk(), syncsLate))))
                 .clientsSend(rng -> new Write(rng.number()))
                 .maxCommands(6)
-                .check(answersAgain(Duration.ofSeconds(30), rng -> new Contains(0)))
+                .check(repliesAgain(Duration.ofSeconds(30), rng -> new Contains(0)))
                 .check(acknowledgedCommandsSurvive(Duration.ofSeconds(30),
                         (command, answer, client) -> new ReadBack(new Contains(((Write) command).note()),
                                 Boolean.TRUE::equals)))

@@ -24,6 +24,6 @@ final class PartlyHidden {
         return Scenario.of(node("store", n -> new Idle()), relay)
                 .check(Invariants.properties(GeneralInvariants.eventually(
                         "always-broken", cluster -> Violation.of("always-broken", List.of("store"), "as intended"))))
-                .settles(Duration.ofSeconds(1), 1);
+                .recoversWithin(Duration.ofSeconds(1), 1);
     }
 }

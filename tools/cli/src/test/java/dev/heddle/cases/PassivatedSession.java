@@ -1,6 +1,6 @@
 package dev.heddle.cases;
 
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActor;
@@ -55,6 +55,6 @@ final class PassivatedSession {
         return Scenario.of(sessions)
                 .clientsSend(sessions, rng -> "request " + rng.number())
                 .maxCommands(6)
-                .check(answersEachCommand(Duration.ofSeconds(30)));
+                .check(repliesToEachCommand(Duration.ofSeconds(30)));
     }
 }

@@ -1,7 +1,7 @@
 package dev.heddle.cases;
 
 import static dev.heddle.api.Fault.CRASH;
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.heddle.api.Scenario;
@@ -18,7 +18,7 @@ public final class PlainProcesses {
         return Scenario.processes(2, PlainProcesses::serve)
                 .clientsSend(rng -> "GET /health")
                 .tolerates(CRASH)
-                .check(answersEachCommand(Duration.ofSeconds(10)));
+                .check(repliesToEachCommand(Duration.ofSeconds(10)));
     }
 
     private static void serve() throws IOException {

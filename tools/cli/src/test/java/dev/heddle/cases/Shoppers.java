@@ -1,12 +1,13 @@
 package dev.heddle.cases;
 
-import static dev.heddle.api.Property.answersEachCommand;
 import static dev.heddle.api.Property.linearizable;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.Property.staysAvailable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.heddle.api.Fault;
+import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Session;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class Shoppers {
         server.start();
     }
 
-    private static Scenario with(Session.Code client) {
+    private static ProcessScenario with(Session.Code client) {
         return Scenario.processes(1, Shoppers::serve).client("shopper", client);
     }
 
@@ -113,7 +114,7 @@ final class Shoppers {
         return with(session -> {
             session.http().get("/200");
             Thread.sleep(40_000);
-        }).check(staysAvailable(MINUTE), answersEachCommand(MINUTE));
+        }).check(staysAvailable(MINUTE), repliesToEachCommand(MINUTE));
     }
 
     Scenario waitsForTheSecondPort() {

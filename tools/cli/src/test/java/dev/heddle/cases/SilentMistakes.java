@@ -13,13 +13,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.event.LoggingAdapter;
 import akka.remote.artery.QuarantinedEvent;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.Fake;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
-import dev.heddle.api.StandIn;
 import dev.heddle.api.akka.Actors;
-import dev.heddle.api.service.HttpService;
+import dev.heddle.api.http.HttpService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -101,7 +101,7 @@ public final class SilentMistakes {
 
     private static Scenario desk(Consumer<Desk> work) {
         return Scenario.of(node("desk", n -> new Desk(work))).clientsSend(rng -> "go").maxCommands(24)
-                .check(Property.answersEachCommand(MINUTE));
+                .check(Property.repliesToEachCommand(MINUTE));
     }
 
     private static void require(boolean condition) {
@@ -145,8 +145,8 @@ public final class SilentMistakes {
         void keep(Object item);
     }
 
-    static Scenario standIn() {
-        StandIn<Archive> archive = Scenario.standIn(Archive.class, () -> new ArrayList<>()::add);
+    static Scenario fake() {
+        Fake<Archive> archive = Scenario.fake(Archive.class, () -> new ArrayList<>()::add);
         return desk(desk -> desk.inFuture(() -> archive.client().keep(1))).uses(archive);
     }
 
@@ -166,7 +166,7 @@ public final class SilentMistakes {
 
     static Scenario slowStandIn(Setup setup) {
         boolean racy = setup.bug("callback", "a callback changes the actor");
-        StandIn<SlowArchive> archive = Scenario.standIn(SlowArchive.class, Shelf::new);
+        Fake<SlowArchive> archive = Scenario.fake(SlowArchive.class, Shelf::new);
         return desk(desk -> archive.client().keep(1).thenApply(kept -> racy ? desk.count++ : 0)).uses(archive);
     }
 
@@ -177,7 +177,7 @@ public final class SilentMistakes {
 
     static Scenario probedChildren() {
         return Scenario.of(node("desk", n -> new Desk(desk -> desk.spawn(true)))).clientsSend(rng -> "go")
-                .check(Property.answersAgain(MINUTE, rng -> "go"), Property.noLeaks(MINUTE, 0));
+                .check(Property.repliesAgain(MINUTE, rng -> "go"), Property.noLeaks(MINUTE, 0));
     }
 
     static Scenario lateLeak() {
@@ -286,7 +286,7 @@ public final class SilentMistakes {
     static Scenario httpService() {
         var archive = HttpService.stateful("http://archive", () -> {
             List<String> items = new ArrayList<>();
-            return call -> new HttpAnswer(200, String.valueOf(items.add(call.path())));
+            return call -> new HttpReply(200, String.valueOf(items.add(call.path())));
         });
         return Scenario.processes(1, () -> {
             HttpClient client = HttpClient.newHttpClient();

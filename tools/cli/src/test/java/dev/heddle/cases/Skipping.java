@@ -1,6 +1,6 @@
 package dev.heddle.cases;
 
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActor;
@@ -21,14 +21,14 @@ final class Skipping {
     Scenario throwing() {
         return Scenario.of(node("n1", n -> new Closed()))
                 .clientsSend(rng -> "buy")
-                .check(answersEachCommand(Duration.ofSeconds(1)));
+                .check(repliesToEachCommand(Duration.ofSeconds(1)));
     }
 
     Scenario skipping() {
-        return throwing().skipInvariants("no-uncaught-exception");
+        return throwing().skipProperties("no-uncaught-exception");
     }
 
     Scenario misspelt() {
-        return throwing().skipInvariants("no-uncaught-exceptoin");
+        return throwing().skipProperties("no-uncaught-exceptoin");
     }
 }

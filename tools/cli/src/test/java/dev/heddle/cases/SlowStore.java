@@ -1,7 +1,7 @@
 package dev.heddle.cases;
 
 import static dev.heddle.api.Property.acknowledgedCommandsSurvive;
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActorWithTimers;
@@ -48,7 +48,7 @@ final class SlowStore {
         return Scenario.of(store)
                 .clientsSend(rng -> "write", rng -> "sync")
                 .eventually("visible", deadlines.get(0), s -> s.of(store).visible)
-                .check(answersEachCommand(deadlines.get(1)))
+                .check(repliesToEachCommand(deadlines.get(1)))
                 .check(acknowledgedCommandsSurvive(deadlines.get(2),
                         (command, answer, client) -> new ReadBack("read", Boolean.TRUE::equals)))
                 .eventually("patient", Duration.ofMinutes(2), s -> true);

@@ -8,6 +8,7 @@ import akka.actor.Props;
 import akka.japi.pf.PFBuilder;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.api.ApplicationMain;
+import dev.heddle.api.EventKind;
 import dev.heddle.api.Fault;
 import dev.heddle.api.Scenario;
 import java.io.IOException;
@@ -297,7 +298,7 @@ final class Starts {
                     throw new IllegalStateException("the clock went back");
                 }
             }
-        }).runsFor(Duration.ofMillis(900)).tolerates(Fault.SKEW).weight("skew", 5);
+        }).runsFor(Duration.ofMillis(900)).tolerates(Fault.SKEW).weight(EventKind.SKEW, 5);
     }
 
     Scenario exitsInSomeExecutions() {

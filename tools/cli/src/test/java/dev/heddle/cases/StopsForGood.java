@@ -1,6 +1,6 @@
 package dev.heddle.cases;
 
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActor;
@@ -22,6 +22,6 @@ final class StopsForGood {
     Scenario once() {
         return Scenario.of(node("n1", n -> new Once()))
                 .clientsSend(rng -> "go")
-                .check(answersEachCommand(Duration.ofSeconds(5)));
+                .check(repliesToEachCommand(Duration.ofSeconds(5)));
     }
 }

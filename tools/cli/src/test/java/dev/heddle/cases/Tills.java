@@ -3,6 +3,7 @@ package dev.heddle.cases;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActor;
+import dev.heddle.api.ActorScenario;
 import dev.heddle.api.Fault;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.Property;
@@ -73,15 +74,15 @@ final class Tills {
         }
     }
 
-    private final NodeSpec<Till> till = node("till", n -> new Till(false));
-    private final NodeSpec<Till> high = node("high", n -> new Till(false));
+    private final NodeSpec.Actor<Till> till = node("till", n -> new Till(false));
+    private final NodeSpec.Actor<Till> high = node("high", n -> new Till(false));
 
-    private Scenario sending(String command) {
+    private ActorScenario sending(String command) {
         return Scenario.of(till).clientsSend(till, rng -> command).always("sane", s -> s.isUp(till) || !s.isUp(till));
     }
 
     Scenario anyClass() {
-        return sending("pay").never("negative", s -> s.answers(Receipt.class).stream().anyMatch(r -> r.total() < 0));
+        return sending("pay").never("negative", s -> s.replies(Receipt.class).stream().anyMatch(r -> r.total() < 0));
     }
 
     Scenario readBack() {
@@ -93,17 +94,17 @@ final class Tills {
 
     Scenario changedLater() {
         return sending("list").always("first-has-one",
-                s -> s.answers(List.class).stream().limit(1).allMatch(first -> first.size() == 1));
+                s -> s.replies(List.class).stream().limit(1).allMatch(first -> first.size() == 1));
     }
 
     Scenario changedWithoutCopy() {
         return sending("tape").always("first-has-one",
-                s -> s.answers(Tape.class).stream().limit(1).allMatch(first -> first.totals().size() == 1));
+                s -> s.replies(Tape.class).stream().limit(1).allMatch(first -> first.totals().size() == 1));
     }
 
     Scenario wrongClass() {
         return sending("pay").always("polite",
-                s -> s.answers(Refusal.class).stream().allMatch(r -> r.reason() != null));
+                s -> s.replies(Refusal.class).stream().allMatch(r -> r.reason() != null));
     }
 
     private static boolean firstRefusalIsPolite(States states) {
@@ -121,11 +122,11 @@ final class Tills {
     }
 
     Scenario absence() {
-        return sending("pay").always("no-refusal", s -> s.answers(Refusal.class).isEmpty());
+        return sending("pay").always("no-refusal", s -> s.replies(Refusal.class).isEmpty());
     }
 
     Scenario absenceWithoutAnswers() {
-        return sending("ignored").always("no-refusal", s -> s.answers(Refusal.class).isEmpty());
+        return sending("ignored").always("no-refusal", s -> s.replies(Refusal.class).isEmpty());
     }
 
     Scenario unhandled() {
@@ -145,7 +146,7 @@ final class Tills {
     }
 
     Scenario seldomUp() {
-        NodeSpec<Till> rare = node("rare", n -> new Till(Math.random() < 0.8));
+        NodeSpec.Actor<Till> rare = node("rare", n -> new Till(Math.random() < 0.8));
         return Scenario.of(till, rare).clientsSend(till, rng -> "pay").always("rare-rests", s -> !s.of(rare).busy);
     }
 

@@ -29,7 +29,7 @@ final class TwoMistakes {
 
     Scenario situations() {
         return service().clientsSend(rng -> "go")
-                .sometimes("answered", s -> s.answers(String.class).contains("done"))
-                .sometimes("refused", s -> s.answers(String.class).contains("no"));
+                .sometimes("answered", s -> s.replies(String.class).contains("done"))
+                .sometimes("refused", s -> s.replies(String.class).contains("no"));
     }
 }

@@ -8,6 +8,7 @@ import akka.cluster.Cluster;
 import akka.persistence.AbstractPersistentActor;
 import akka.serialization.SerializerWithStringManifest;
 import com.typesafe.config.ConfigFactory;
+import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Program;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
@@ -109,7 +110,7 @@ public final class TwoVersions {
         return Program.inJars(TwoVersions.class.getName(), OLD_RELEASE).beforeScenarioClassPath();
     }
 
-    static Scenario wire(Setup setup) {
+    static ProcessScenario wire(Setup setup) {
         String strict = strict(setup);
         return Scenario.processes(Scenario.process("a", TwoVersions::main, "b").property("strict", strict),
                 Scenario.process("b", TwoVersions::main, "a").property("strict", strict))
@@ -117,30 +118,30 @@ public final class TwoVersions {
                 .config("akka.actor.provider = cluster")
                 .readyWhen(s -> s.all(Desk.class).size() == 2)
                 .clientsAsk("/user/desk", (rng, client) -> new Inquiry(rng.between(1, 99), Actors.ref(client)))
-                .always("only-quotes", s -> s.answers(Object.class).stream().allMatch(Quote.class::isInstance))
+                .always("only-quotes", s -> s.replies(Object.class).stream().allMatch(Quote.class::isInstance))
                 .check(Actors.reunites(Duration.ofMinutes(1)));
     }
 
-    static Scenario journal(Setup setup) {
+    static ProcessScenario journal(Setup setup) {
         return Scenario
                 .processes(Scenario.process("a", TwoVersions::main).property("strict", strict(setup))
-                        .upgradedFrom(old()))
+                        .upgradesFrom(old()))
                 .clientsSend("/user/archive", rng -> new Quote(rng.between(1, 99)));
     }
 
-    static Scenario keptObjects(Setup setup) {
+    static ProcessScenario keptObjects(Setup setup) {
         return journal(setup).config("akka.persistence.journal.inmem.test-serialization = off");
     }
 
-    static Scenario readsActor(Setup setup) {
+    static ProcessScenario readsActor(Setup setup) {
         return journal(setup).never("full", s -> s.all(Archive.class).stream().anyMatch(a -> a.lastSequenceNr() > 999));
     }
 
-    static Scenario readsChangedAnswer(Setup setup) {
-        return journal(setup).never("full", s -> s.answers(QuoteRelease.Receipt.class).size() > 999);
+    static ProcessScenario readsChangedAnswer(Setup setup) {
+        return journal(setup).never("full", s -> s.replies(QuoteRelease.Receipt.class).size() > 999);
     }
 
-    static Scenario sendsChangedCommand(Setup setup) {
+    static ProcessScenario sendsChangedCommand(Setup setup) {
         return journal(setup).clientsSend("/user/archive", rng -> QuoteRelease.receipt(1));
     }
 
@@ -151,7 +152,7 @@ public final class TwoVersions {
         }
     }
 
-    static Scenario besideServer(Setup setup) {
+    static ProcessScenario besideServer(Setup setup) {
         return wire(setup).check(Actors.majoritySurvives())
                 .uses(Scenario.server("s", Program.inJars(Bystander.class.getName(), "target/test-classes")));
     }

@@ -120,7 +120,7 @@ class EarnedPassTest {
             hidesARefusal         |  2 | no session of the client shopper reached a server
             hidesADeadServer      | 10 | no server has accepted a connection
             getsErrorsWithTheJdk  | 10 | a session of shopper does not succeed in the end
-            ignoresAnError        | 10 | its result is HttpAnswer[status=500
+            ignoresAnError        | 10 | its result is HttpReply[status=500
             oneOfTwoHangs         |  2 | no session of the client payer reached a server and ran to its end
             mostSessionsHang      |  2 | most sessions of shopper did not end
             assertsInAFuture      |  2 | failed in a future that nobody read, at Shoppers.java

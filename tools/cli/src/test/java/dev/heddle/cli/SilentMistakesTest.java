@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -69,7 +68,7 @@ class SilentMistakesTest {
 
     @Test
     void aStandInHasNoRaces() {
-        passes("standIn");
+        passes("fake");
         passes("slowStandIn");
         expect(fuzz("slowStandIn", ExitCode.VIOLATION, " --bug callback"), "Desk.count");
     }

@@ -1,39 +1,32 @@
 package dev.heddle.junit;
 
 import dev.heddle.api.Fault;
-import dev.heddle.api.LatencyProfile;
-import dev.heddle.api.NetworkModel;
-import dev.heddle.api.TimingModel;
+import dev.heddle.api.Property;
+import dev.heddle.api.fuzz.LatencyProfile;
+import dev.heddle.api.fuzz.NetworkModel;
+import dev.heddle.api.fuzz.TimingModel;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.junit.jupiter.api.TestTemplate;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.platform.commons.annotation.Testable;
 
 /**
- * Tests a scenario: each of its schedules in the corpus is a test case, and one more
- * case fuzzes the scenario.
+ * Tests the scenario that a method returns. Each of its regression schedules is a test case, and one more case searches
+ * for failures. The method takes no parameters or a {@code Setup}.
  *
- * <p>The method's body runs after each case that passed, and is usually empty. System properties and configuration
- * parameters such as {@code heddle.seed} replace the annotation's values, for example for a longer search at night.
- * docs/settings.md lists all settings.
+ * <p>Heddle calls the method in a class loader of its own. Jupiter's {@code Tag} and {@code Disabled} apply, but its
+ * lifecycle methods, conditions and extensions do not.
+ *
+ * <p>System properties and configuration parameters such as {@code heddle.seed} replace the annotation's values,
+ * for example for a longer search at night. docs/settings.md lists all settings.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
-@TestTemplate
-@ExtendWith(HeddleExtension.class)
+@Testable
 public @interface HeddleTest {
-    /**
-     * The class that declares the scenario method; by default the test class. The method takes no parameters or a
-     * {@code Setup}, and returns a {@code Scenario}.
-     */
-    Class<?> value() default void.class;
-
-    /** The name of the method that returns the scenario; not needed if its class has only one. */
-    String method() default "";
 
     /** The seed: the same seed gives the same executions and the same result. */
     long seed() default 1;
@@ -59,9 +52,6 @@ public @interface HeddleTest {
     /** The latencies in simulated time; empty for the default. */
     LatencyProfile[] latency() default {};
 
-    /** The time at which the clock begins, such as {@code 2028-02-29T23:59:30Z}; empty for the scenario's own. */
-    String beginsAt() default "";
-
     /** The faults; empty for those that the scenario tolerates. */
     Fault[] faults() default {};
 
@@ -74,11 +64,11 @@ public @interface HeddleTest {
     /** The scenario's own options, each {@code K} or {@code K=V}. */
     String[] targetOptions() default {};
 
-    /** Ids of invariants to check; empty for all. */
-    String[] invariants() default {};
+    /** The ids of the properties to check; empty for all. */
+    String[] properties() default {};
 
-    /** Ids of invariants that are not checked, such as {@code no-changed-message}. */
-    String[] skipInvariants() default {};
+    /** The built-in properties that are not checked. */
+    Property.BuiltIn[] skipProperties() default {};
 
     /** The number of workers. It does not change the result. */
     int jobs() default 1;

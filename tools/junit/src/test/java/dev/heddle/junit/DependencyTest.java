@@ -22,7 +22,7 @@ class DependencyTest {
     /** A project of JUnit 4 or Scala does not have Jupiter, and Heddle does not bring it. */
     @Test
     void onlyTheAnnotationsOfJupiterNeedIt() {
-        String extensions = "dev\\.heddle\\.junit\\.(Heddle|Simulated)Extension.*";
+        String extensions = "dev\\.heddle\\.junit\\.SimulatedExtension.*";
         noClasses().that().areNotAnnotations().and().haveNameNotMatching(extensions)
                 .should().dependOnClassesThat().haveNameMatching(extensions + "|org\\.junit\\.jupiter\\..*")
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));

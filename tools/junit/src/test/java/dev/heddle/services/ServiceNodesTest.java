@@ -8,11 +8,12 @@ import com.sun.net.httpserver.HttpServer;
 import dev.heddle.Heddle;
 import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.Fault;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
+import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.api.Service;
-import dev.heddle.api.service.HttpService;
+import dev.heddle.api.fuzz.ScenarioSupplier;
+import dev.heddle.api.http.HttpService;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -38,10 +39,10 @@ class ServiceNodesTest {
     }
 
     private static HttpService<?> answering(String url, String body) {
-        return HttpService.of(url, call -> new HttpAnswer(200, body));
+        return HttpService.of(url, call -> new HttpReply(200, body));
     }
 
-    private static Scenario repeating(ApplicationMain call) {
+    private static ProcessScenario repeating(ApplicationMain call) {
         return Scenario.processes(1, () -> {
             while (true) {
                 Thread.sleep(2000);
@@ -52,7 +53,7 @@ class ServiceNodesTest {
 
     private static void finds(String exception, ScenarioSupplier scenario) {
         String message = assertThrows(AssertionError.class,
-                () -> Heddle.settings().seed(1).executions(30).jobs(1).check(scenario)).getMessage();
+                () -> Heddle.settings().seed(1).executions(30).jobs(1).fuzz(scenario)).getMessage();
         assertTrue(message.contains(exception), message);
     }
 
@@ -64,7 +65,7 @@ class ServiceNodesTest {
 
     @Test
     void servicesCanShareAHostOrAPort() {
-        Heddle.settings().seed(1).executions(1).check(() -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> {
             List<String> urls = List.of("http://api.a.com", "http://api.b.com", "http://api.a.com:81",
                     "http://localhost", "http://192.0.2.1", "http://n1:82");
             return repeating(() -> {
@@ -78,7 +79,7 @@ class ServiceNodesTest {
     /** Hibernate drops the driver's exception in this way. */
     @Test
     void aServerStartsAgainIfAFaultHasFailedItsStart() {
-        Heddle.settings().seed(1).executions(30).jobs(1).check(() -> Scenario.processes(1, () -> {
+        Heddle.settings().seed(1).executions(30).jobs(1).fuzz(() -> Scenario.processes(1, () -> {
             try {
                 for (int i = 0; i < 5; i++) {
                     Thread.sleep(500);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.api.Scenario;
 import dev.heddle.junit.HeddleTest;
 import dev.heddle.junit.SbtTests;
 import dev.heddle.junit.Simulated;
@@ -246,7 +247,9 @@ class EntriesTest {
 
     static class WithScenario {
         @HeddleTest
-        void searches() {}
+        Scenario searches() {
+            return Scenario.processes(1, () -> {});
+        }
 
         @Test
         void passes() {}

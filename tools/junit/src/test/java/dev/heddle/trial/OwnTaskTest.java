@@ -24,11 +24,13 @@ class OwnTaskTest {
 
         @Test
         void checks() {
-            Heddle.settings().executions(1).check(Mixed::scenario);
+            Heddle.settings().executions(1).fuzz(Mixed::scenario);
         }
 
         @HeddleTest(executions = 1)
-        void isAnnotated() {}
+        Scenario isAnnotated() {
+            return scenario();
+        }
 
         @Test
         void races() throws InterruptedException {

@@ -4,7 +4,7 @@ import akka.actor.ActorRef;
 import akka.actor.Nobody$;
 import akka.actor.typed.javadsl.Adapter;
 import dev.heddle.api.Client;
-import dev.heddle.api.internal.command.Addresses;
+import dev.heddle.system.codec.Addresses;
 import java.util.List;
 
 /** A client whose address is an actor. */

@@ -1,7 +1,7 @@
 package dev.heddle.akka.actor;
 
 import akka.actor.Status;
-import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.system.reflection.Internals;
 import scala.util.Try;
 
 /** The answers that only say that the system has failed. */

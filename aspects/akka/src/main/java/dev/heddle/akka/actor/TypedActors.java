@@ -6,7 +6,7 @@ import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
 import dev.heddle.akka.persistence.PersistentActors;
-import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.system.reflection.Internals;
 import java.util.function.Supplier;
 
 /** Access to typed actors. Akka Typed may be missing from the class path. */

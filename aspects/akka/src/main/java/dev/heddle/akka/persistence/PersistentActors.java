@@ -4,7 +4,7 @@ import akka.actor.Actor;
 import akka.actor.ActorSystem;
 import akka.persistence.Eventsourced;
 import akka.persistence.Persistence;
-import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.Field;
 import scala.Product;
 

@@ -6,7 +6,7 @@ import akka.coordination.lease.LeaseSettings;
 import akka.persistence.Persistence;
 import akka.persistence.state.DurableStateStoreRegistry;
 import com.typesafe.config.Config;
-import dev.heddle.api.internal.reflection.Internals;
+import dev.heddle.system.reflection.Internals;
 
 /** The factory of the simulated plugins, which replace whatever database the application's configuration names. */
 public final class Plugins {

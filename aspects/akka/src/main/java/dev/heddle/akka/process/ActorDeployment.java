@@ -1,8 +1,8 @@
 package dev.heddle.akka.process;
 
 import com.typesafe.config.Config;
-import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.world.World;
+import dev.heddle.system.definition.Definition;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.process.ProcessHost;
 import dev.heddle.system.process.ProcessPlugin;

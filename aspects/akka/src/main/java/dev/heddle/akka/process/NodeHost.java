@@ -17,7 +17,6 @@ import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.akka.service.DatabaseCalls;
 import dev.heddle.akka.service.ServerSettings;
-import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.Event;
@@ -29,6 +28,7 @@ import dev.heddle.system.cluster.NodeAddresses;
 import dev.heddle.system.cluster.ProcessWire;
 import dev.heddle.system.cluster.SystemAddress;
 import dev.heddle.system.cluster.UniqueActor;
+import dev.heddle.system.definition.Definition;
 import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.process.ArrivedCommand;
 import dev.heddle.system.process.ClientMessages;
@@ -82,7 +82,7 @@ final class NodeHost extends RemotingHost
     private record Running(ActorIdentity actor, UniqueActor unique) {}
 
     NodeHost(NodeConfigs configs, ProcessHost host, Definition definition) {
-        super(host.process(), definition.messageText, definition.corruptions);
+        super(host.process(), definition.spec.messageText, definition.spec.corruptions);
         this.host = host;
         this.definition = definition;
         environment = host.cluster();
@@ -139,7 +139,7 @@ final class NodeHost extends RemotingHost
 
     @Override
     public Object connect(Object system, Object provider) {
-        return definition.realRemoting
+        return definition.spec.realRemoting
                 ? null
                 : super.connect(system, provider);
     }

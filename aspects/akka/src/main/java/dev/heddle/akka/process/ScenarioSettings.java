@@ -4,7 +4,7 @@ import akka.actor.AddressFromURIString;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.akka.persistence.PluginSettings;
-import dev.heddle.api.internal.Definition;
+import dev.heddle.api.ScenarioSpec;
 import java.util.List;
 
 /** The configuration of the actor systems of a scenario. */
@@ -57,13 +57,13 @@ public final class ScenarioSettings {
     private ScenarioSettings() {}
 
     /** Returns the complete configuration of the actor system that all nodes share. */
-    public static Config ofSharedSystem(Definition scenario, ClassLoader loader) {
+    public static Config ofSharedSystem(ScenarioSpec scenario, ClassLoader loader) {
         return PluginSettings.completed(ConfigFactory.parseString(QUIET + ONE_SYSTEM).withFallback(own(scenario))
                 .withFallback(ConfigFactory.load(loader)).resolve());
     }
 
     /** Returns the settings that override those of each actor system in a process. */
-    public static Config ofProcesses(Definition scenario) {
+    public static Config ofProcesses(ScenarioSpec scenario) {
         return ConfigFactory.parseString(QUIET + PROCESSES + (scenario.launcher == null ? "" : CLUSTER))
                 .withFallback(own(scenario));
     }
@@ -73,13 +73,13 @@ public final class ScenarioSettings {
         return ConfigFactory.parseString(QUIET + PROCESSES);
     }
 
-    private static Config own(Definition scenario) {
+    private static Config own(ScenarioSpec scenario) {
         return scenario.configs.stream().map(ConfigFactory::parseString)
                 .reduce(ConfigFactory.empty(), (earlier, later) -> later.withFallback(earlier));
     }
 
     /** Returns the name for the actor systems of a cluster, which must be the name in the addresses of seed nodes. */
-    public static String systemName(Definition scenario) {
+    public static String systemName(ScenarioSpec scenario) {
         List<String> seeds = own(scenario).withFallback(ConfigFactory.load()).resolve()
                 .getConfig("akka").getStringList("cluster.seed-nodes");
         return seeds.isEmpty() ? "cluster" : AddressFromURIString.parse(seeds.get(0)).system();

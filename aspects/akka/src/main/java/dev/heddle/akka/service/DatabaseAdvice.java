@@ -7,9 +7,9 @@ import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.persistence.Plugins;
 import dev.heddle.akka.persistence.Queries;
-import dev.heddle.api.internal.reflection.Internals;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.system.service.ServiceCalls;
+import dev.heddle.jdbc.H2Server;
+import dev.heddle.system.reflection.Internals;
 
 /**
  * The methods that the advice on Akka Persistence and on leases calls. The methods that create a plugin or a lease
@@ -104,7 +104,7 @@ public final class DatabaseAdvice {
 
     /** Returns true for the URL of the scenario's H2, and for a URL or driver of PostgreSQL if such a server runs. */
     private static boolean namesDatabase(String value) {
-        return ServiceCalls.hasDatabase(value)
+        return H2Server.hasDatabase(value)
                 || value.contains("postgres") && ActorHost.current().jvm().port().servers().containsKey("postgresql");
     }
 

@@ -6,19 +6,19 @@ import akka.actor.ActorRef;
 import akka.actor.Props;
 import akka.dispatch.Envelope;
 import dev.heddle.akka.actor.TypedActors;
-import dev.heddle.api.Disk;
-import dev.heddle.api.StandIn;
+import dev.heddle.api.Fake;
 import dev.heddle.api.akka.ActorSpec;
 import dev.heddle.api.akka.NodeContext;
-import dev.heddle.api.internal.ActorView;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.Hooks;
-import dev.heddle.api.internal.NodeStorage;
+import dev.heddle.api.experimental.Disk;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.definition.Definition;
+import dev.heddle.system.property.ActorView;
+import dev.heddle.system.reflection.Hooks;
+import dev.heddle.system.scenario.NodeStorage;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 final class ActorNode implements NodeContext {
     private final SharedHost host;
     private final Definition definition;
-    private final ActorSpec<?, ?> spec;
+    private final ActorSpec.Settings spec;
     private final NodeSlot slot;
     private final Surroundings surroundings;
     private final NodeRef ref;
@@ -52,7 +52,7 @@ final class ActorNode implements NodeContext {
         ref = new NodeRef(host, host.system().guardian().path().child(name()).withUid(node.index() + 1), slot);
         surroundings.all.put(name(), ref);
         String hook = "the state of " + name();
-        spec = (ActorSpec<?, ?>) definition.specs().get(node.index());
+        spec = ActorSpec.Settings.of(definition.specs().get(node.index()));
         Supplier<NodeView> state = () -> viewOf(TypedActors.instance(actor()));
         view = () -> Hooks.call(hook, state);
         factory = new NodeActor(spec.factory(), this);
@@ -135,7 +135,7 @@ final class ActorNode implements NodeContext {
     }
 
     @Override
-    public <T> T use(StandIn<T> service) {
+    public <T> T use(Fake<T> service) {
         host.services().start(service);
         return service.client();
     }

@@ -17,8 +17,6 @@ import dev.heddle.akka.actor.ControlledCell;
 import dev.heddle.akka.actor.ScheduledMailbox;
 import dev.heddle.akka.service.DatabaseAdvice;
 import dev.heddle.akka.service.DatabaseCalls;
-import dev.heddle.api.internal.ClientCommands;
-import dev.heddle.api.internal.Definition;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Reply;
@@ -26,6 +24,8 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.command.ClientCommands;
+import dev.heddle.system.definition.Definition;
 import dev.heddle.system.journal.Database;
 import dev.heddle.system.service.ServiceCalls;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
     private record Adopted(NodeSlot creator, InternalActorRef actor) {}
 
     SharedHost(SimulatedJvm jvm, Definition definition, List<Node> nodes, ServiceCalls services) {
-        super(jvm, definition.messageText, definition.corruptions);
+        super(jvm, definition.spec.messageText, definition.spec.corruptions);
         this.services = services;
         commands = definition.clientCommands();
         for (Node node : nodes) {

@@ -1,22 +1,46 @@
 package dev.heddle.api.akka;
 
+import dev.heddle.api.Experimental;
 import dev.heddle.api.NodeSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
- * A node that is a top-level actor. Created by {@link Actors#node}. The methods return changed copies.
+ * A node that is a top-level actor. Created by {@link Actors#node}. Each method changes this object and returns it.
  *
- * @param factory creates the actor at each start of the node
- * @param firstMessages create the messages that the actor receives at each start
- * @param stateOwner the class that the actor must have for its state to be read
- * @param reader reads the state from the live actor
  * @param <A> the type of the actor
  * @param <S> the type of the state
  */
-public record ActorSpec<A, S>(String name, ActorFactory<A> factory, List<Function<NodeContext, Object>> firstMessages,
-        Class<?> stateOwner, Function<Object, S> reader) implements NodeSpec<S> {
+public final class ActorSpec<A, S> implements NodeSpec.Actor<S> {
+    private final String name;
+    private Settings settings;
+
+    /**
+     * The description of the actor. It is public only so that Heddle can read it.
+     *
+     * @param factory creates the actor at each start of the node
+     * @param firstMessages create the messages that the actor receives at each start
+     * @param stateOwner the class that the actor must have for its state to be read
+     * @param reader reads the state from the live actor
+     */
+    @Experimental
+    public record Settings(ActorFactory<?> factory, List<Function<NodeContext, Object>> firstMessages,
+            Class<?> stateOwner, Function<Object, ?> reader) {
+        public static Settings of(NodeSpec<?> actor) {
+            return ((ActorSpec<?, ?>) actor).settings;
+        }
+    }
+
+    ActorSpec(String name, ActorFactory<A> factory) {
+        this.name = name;
+        settings = new Settings(factory, new ArrayList<>(), Object.class, live -> live);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
 
     /**
      * Sets the state that properties and reports see; by default the actor itself with its fields. It is read after
@@ -24,7 +48,7 @@ public record ActorSpec<A, S>(String name, ActorFactory<A> factory, List<Functio
      */
     @SuppressWarnings("unchecked")
     public <T> ActorSpec<A, T> state(Function<A, T> read) {
-        return new ActorSpec<>(name, factory, firstMessages, Object.class, live -> read.apply((A) live));
+        return state(Object.class, live -> read.apply((A) live));
     }
 
     /**
@@ -33,13 +57,15 @@ public record ActorSpec<A, S>(String name, ActorFactory<A> factory, List<Functio
      * @param type the class of the behavior, or of the state that a persistent actor stores; while the class differs,
      *     the node has no state
      */
+    @SuppressWarnings("unchecked")
     public <B, T> ActorSpec<A, T> state(Class<B> type, Function<B, T> read) {
-        return new ActorSpec<>(name, factory, firstMessages, type, live -> read.apply(type.cast(live)));
+        settings = new Settings(settings.factory, settings.firstMessages, type, live -> read.apply(type.cast(live)));
+        return (ActorSpec<A, T>) this;
     }
 
     /** Adds a message that the node's actor receives at each start of the node, before any other. */
     public ActorSpec<A, S> receivesFirst(Function<NodeContext, Object> message) {
-        return new ActorSpec<>(name, factory, Stream.concat(firstMessages.stream(), Stream.of(message)).toList(),
-                stateOwner, reader);
+        settings.firstMessages.add(message);
+        return this;
     }
 }

@@ -3,22 +3,19 @@ package dev.heddle.api.akka;
 import akka.actor.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
-import dev.heddle.akka.process.Routes;
 import dev.heddle.akka.process.ScenarioSettings;
 import dev.heddle.api.Client;
-import dev.heddle.api.Property;
+import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.ScenarioSpec;
 import dev.heddle.api.States;
-import dev.heddle.api.internal.DefinedProperty;
-import dev.heddle.api.internal.Definition;
-import dev.heddle.api.internal.ReadStates;
-import dev.heddle.api.internal.http.HttpEndpoint;
-import dev.heddle.api.service.HttpService;
 import dev.heddle.harness.invariant.ReadValue;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.system.cluster.ClusterView;
 import dev.heddle.system.cluster.MajoritySurvives;
 import dev.heddle.system.cluster.Reunited;
+import dev.heddle.system.property.DefinedProperty;
+import dev.heddle.system.property.ReadStates;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Nodes, clusters, references and properties of Akka. Import its members statically. All times are virtual. */
 public final class Actors {
@@ -41,10 +37,8 @@ public final class Actors {
      * @param actor creates the node's actor at each start of the node: a new {@code Actor}, the {@code Behavior} of a
      *     typed actor, or {@code Props}
      */
-    @SuppressWarnings("unchecked")
     public static <A> ActorSpec<A, A> node(String name, ActorFactory<A> actor) {
-        return new ActorSpec<>(Objects.requireNonNull(name, "name"), Objects.requireNonNull(actor, "actor"), List.of(),
-                Object.class, live -> (A) live);
+        return new ActorSpec<>(Objects.requireNonNull(name, "name"), Objects.requireNonNull(actor, "actor"));
     }
 
     /**
@@ -53,12 +47,12 @@ public final class Actors {
      *
      * @param application starts the application's actors. Clients' commands go to the actor that it returns.
      */
-    public static Scenario cluster(int size, Function<ActorSystem<Void>, ?> application) {
-        Scenario scenario = Scenario.processes(size, () -> {});
-        Definition definition = Definition.of(scenario);
+    public static ProcessScenario cluster(int size, Function<ActorSystem<Void>, ?> application) {
+        ProcessScenario scenario = Scenario.processes(size, () -> {});
+        ScenarioSpec spec = ScenarioSpec.of(scenario);
         String[] name = new String[1];
-        definition.launcher = () -> {
-            name[0] = name[0] == null ? ScenarioSettings.systemName(definition) : name[0];
+        spec.launcher = () -> {
+            name[0] = name[0] == null ? ScenarioSettings.systemName(spec) : name[0];
             return application.apply(Adapter.toTyped(akka.actor.ActorSystem.create(name[0])));
         };
         return scenario;
@@ -75,29 +69,17 @@ public final class Actors {
     }
 
     /**
-     * Returns a service that answers with a route of Akka HTTP, on a node with its own actor system. The route is
-     * not preempted. Needs processes.
-     *
-     * @param route creates an {@code akka.http.javadsl.server.Route} for each execution
-     * @throws IllegalArgumentException unless the URL is like {@code http://payments:8080}
-     */
-    public static HttpService<?> routeService(String url, Supplier<?> route) {
-        return new HttpEndpoint<>(url, route, (own, request) -> Routes.respond(own, url, request));
-    }
-
-    /**
-     * Returns the property {@code reunited}: every node of a cluster is up again, and reaches all others. Needs
-     * processes.
+     * Returns the property {@code reunited}: every node of a cluster is up again, and reaches all others.
      *
      * @param within the time that this may take once all faults have ended
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days
      */
-    public static Property reunites(Duration within) {
+    public static ProcessScenario.ProcessProperty reunites(Duration within) {
         return DefinedProperty.within(within, Reunited::invariant);
     }
 
-    /** Returns the property {@code majority-survives}, which the strategy keep-majority promises. Needs processes. */
-    public static Property majoritySurvives() {
+    /** Returns the property {@code majority-survives}, which the strategy keep-majority promises. */
+    public static ProcessScenario.ProcessProperty majoritySurvives() {
         return (DefinedProperty) scenario -> new MajoritySurvives("majority-survives", scenario);
     }
 

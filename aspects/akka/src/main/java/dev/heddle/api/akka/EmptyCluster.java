@@ -18,10 +18,10 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
-import dev.heddle.api.internal.DefinedProperty;
 import dev.heddle.harness.library.ClusterPaths;
 import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.system.cluster.Reunited;
+import dev.heddle.system.property.DefinedProperty;
 import java.io.File;
 import java.net.URL;
 import java.time.Duration;
@@ -50,7 +50,7 @@ final class EmptyCluster {
                         system -> ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "job")))
                 .config(settings.root().render(ConfigRenderOptions.concise()))
                 .checkOnRequest(Actors.majoritySurvives(), (DefinedProperty) Reunited::invariant)
-                .settles(REUNITES)
+                .recoversWithin(REUNITES)
                 .tolerates(CRASH, PARTITION);
     }
 

@@ -2,9 +2,9 @@ package dev.heddle.api.akka;
 
 import akka.actor.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
-import dev.heddle.api.Disk;
 import dev.heddle.api.Experimental;
-import dev.heddle.api.StandIn;
+import dev.heddle.api.Fake;
+import dev.heddle.api.experimental.Disk;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +37,8 @@ public interface NodeContext {
         return Adapter.toTyped(ref(name));
     }
 
-    /** Returns {@link StandIn#client}, and adds the stand-in to the scenario. */
-    <T> T use(StandIn<T> service);
+    /** Returns {@link Fake#client}, and adds the fake to the scenario. */
+    <T> T use(Fake<T> service);
 
     /** Returns the node's disk, whose synced records survive crashes. */
     @Experimental

@@ -60,12 +60,12 @@ class JdbcPluginTest {
 
     @Test
     void storesEventsSnapshotsStatesAndOffsetsInTheDatabase() {
-        Heddle.settings().seed(1).executions(2).check(JdbcPluginTest::scenario);
+        Heddle.settings().seed(1).executions(2).fuzz(JdbcPluginTest::scenario);
     }
 
     @Test
     void doesNotBlameAnActorForTheTimeoutsOfItsJournal() {
-        Heddle.settings().seed(1).executions(8).check(() -> Scenario
+        Heddle.settings().seed(1).executions(8).fuzz(() -> Scenario
                 .processes(1, () -> start().actorOf(Props.create(Word.class, Word::new), "word"))
                 .uses(database()).clientsSend("/user/word", rng -> "a").tolerates(Fault.SLOW_SERVICE));
     }

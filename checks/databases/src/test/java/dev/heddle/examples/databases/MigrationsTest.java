@@ -26,12 +26,12 @@ class MigrationsTest {
 
     @Test
     void flywayRepeatsAMigrationThatACrashHasUndone() {
-        Heddle.settings().seed(1).executions(1).check(() -> migrating(MigrationsTest::flyway));
+        Heddle.settings().seed(1).executions(1).fuzz(() -> migrating(MigrationsTest::flyway));
     }
 
     @Test
     void liquibaseAppliesAChangeThatIsOnlyForPostgres() {
-        Heddle.settings().seed(1).executions(1).check(() -> migrating(MigrationsTest::liquibase));
+        Heddle.settings().seed(1).executions(1).fuzz(() -> migrating(MigrationsTest::liquibase));
     }
 
     static void flyway() throws Exception {

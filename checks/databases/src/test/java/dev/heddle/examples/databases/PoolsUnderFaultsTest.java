@@ -35,27 +35,27 @@ class PoolsUnderFaultsTest {
 
     @Test
     void hikariRecovers() {
-        Heddle.settings().seed(1).executions(5).check(() -> inserting(PoolsUnderFaultsTest::hikari));
+        Heddle.settings().seed(1).executions(5).fuzz(() -> inserting(PoolsUnderFaultsTest::hikari));
     }
 
     @Test
     void r2dbcRecovers() {
-        Heddle.settings().seed(1).executions(5).check(() -> inserting(PoolsUnderFaultsTest::r2dbc));
+        Heddle.settings().seed(1).executions(5).fuzz(() -> inserting(PoolsUnderFaultsTest::r2dbc));
     }
 
     @Test
     void vertxRecovers() {
-        Heddle.settings().seed(1).executions(5).check(() -> inserting(PoolsUnderFaultsTest::vertx));
+        Heddle.settings().seed(1).executions(5).fuzz(() -> inserting(PoolsUnderFaultsTest::vertx));
     }
 
     @Test
     void explainsAnR2dbcStatementWithItsSourceLine() {
-        assertLocatesInsert(() -> Heddle.check(() -> forbiddingRows(PoolsUnderFaultsTest::r2dbc)));
+        assertLocatesInsert(() -> Heddle.fuzz(() -> forbiddingRows(PoolsUnderFaultsTest::r2dbc)));
     }
 
     @Test
     void explainsAVertxStatementWithItsSourceLine() {
-        assertLocatesInsert(() -> Heddle.check(() -> forbiddingRows(PoolsUnderFaultsTest::vertx)));
+        assertLocatesInsert(() -> Heddle.fuzz(() -> forbiddingRows(PoolsUnderFaultsTest::vertx)));
     }
 
     private static void assertLocatesInsert(Executable search) {

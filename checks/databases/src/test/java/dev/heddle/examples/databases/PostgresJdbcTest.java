@@ -39,18 +39,18 @@ class PostgresJdbcTest {
 
     @Test
     void waitsForARowUntilItsOwnerCommitsOrCrashes() {
-        Heddle.settings().seed(1).executions(10).check(() -> contending("UPDATE stock SET amount = amount + 1"));
+        Heddle.settings().seed(1).executions(10).fuzz(() -> contending("UPDATE stock SET amount = amount + 1"));
     }
 
     @Test
     void waitsForAKeyUntilItsOwnerCommitsOrCrashes() {
         Heddle.settings().seed(1).executions(10)
-                .check(() -> contending("INSERT INTO names VALUES ('a') ON CONFLICT DO NOTHING"));
+                .fuzz(() -> contending("INSERT INTO names VALUES ('a') ON CONFLICT DO NOTHING"));
     }
 
     @Test
     void rollsBackATransactionAfterItsTimeout() {
-        Heddle.settings().executions(1).check(() -> completing(1, connection -> {
+        Heddle.settings().executions(1).fuzz(() -> completing(1, connection -> {
             Connection limited = limitedToThreeSeconds();
             writeSlowly(limited, "INSERT INTO names VALUES ('a')", 2);
             writeSlowly(limited, "INSERT INTO names VALUES ('b')", 2);
@@ -61,7 +61,7 @@ class PostgresJdbcTest {
 
     @Test
     void releasesTheLocksOfASilentSessionAtItsTimeout() {
-        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> completing(1, connection -> {
             for (String sql : List.of("UPDATE stock SET amount = 1", "INSERT INTO names VALUES ('a')")) {
                 Connection silent = limitedToThreeSeconds();
                 run(silent, sql);
@@ -75,7 +75,7 @@ class PostgresJdbcTest {
 
     @Test
     void endsAWaitingStatementAtItsOwnTimeout() {
-        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> completing(1, connection -> {
             for (String sql : List.of("UPDATE stock SET amount = 1", "INSERT INTO names VALUES ('a')")) {
                 run(connection, sql);
                 assertFails("57014", limitedToThreeSeconds(), sql);
@@ -85,7 +85,7 @@ class PostgresJdbcTest {
 
     @Test
     void givesEachTransactionItsOwnDeadline() {
-        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> completing(1, connection -> {
             Connection limited = limitedToThreeSeconds();
             for (String end : List.of("COMMIT", "rollback work;", "COMMIT")) {
                 run(limited, "UPDATE stock SET amount = 1");
@@ -97,7 +97,7 @@ class PostgresJdbcTest {
 
     @Test
     void sendsTheCommitThatSwitchingToAutoCommitImplies() {
-        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> completing(1, connection -> {
             Connection limited = limitedToThreeSeconds();
             run(limited, "INSERT INTO names VALUES ('a')");
             Thread.sleep(4000);
@@ -108,7 +108,7 @@ class PostgresJdbcTest {
 
     @Test
     void failsWriteSkewBetweenSerializableTransactions() {
-        Heddle.settings().seed(1).executions(1).check(() -> completing(1, first -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> completing(1, first -> {
             Connection second = limitedToThreeSeconds();
             first.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
             second.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
@@ -128,7 +128,7 @@ class PostgresJdbcTest {
 
     @Test
     void abortsATransactionAtAFailedStatement() {
-        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> completing(1, connection -> {
             String insert = "INSERT INTO names VALUES ('a')";
             run(connection, insert);
             Savepoint savepoint = connection.setSavepoint();
@@ -146,7 +146,7 @@ class PostgresJdbcTest {
 
     @Test
     void appliesEachOfSeveralConcurrentUpserts() {
-        Heddle.settings().seed(1).executions(4).check(() -> completing(3, connection -> {
+        Heddle.settings().seed(1).executions(4).fuzz(() -> completing(3, connection -> {
             int id = 0;
             for (String action : List.of("(id) DO UPDATE SET n = counts.n + excluded.n", "(id) DO NOTHING",
                     "(name) DO UPDATE SET n = counts.n + 1 RETURNING n", "(name) DO NOTHING RETURNING *")) {
@@ -163,7 +163,7 @@ class PostgresJdbcTest {
 
     @Test
     void keepsTheMeaningOfOnConflictAndReturning() {
-        Heddle.settings().seed(1).executions(1).check(() -> completing(1, unused -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> completing(1, unused -> {
             Connection connection = DriverManager.getConnection(URL);
             String insert = "INSERT INTO counts AS c (id, name, data) VALUES (?, 'a, (?', ?) ON CONFLICT (id) DO ";
             String update = insert + "UPDATE SET data = excluded.data, n = ? WHERE c.n IS NULL RETURNING data -- ?";
@@ -182,9 +182,9 @@ class PostgresJdbcTest {
 
     @Test
     void servesAProcessWithItsOwnClassPath() {
-        Heddle.settings().executions(2).check(() -> {
+        Heddle.settings().executions(2).fuzz(() -> {
             var database = Postgres.at(URL).sql(SCHEMA);
-            var program = new Program(OwnDriver.class.getName(),
+            var program = Program.inJars(OwnDriver.class.getName(),
                     List.of(location(OwnDriver.class), location(PGSimpleDataSource.class)));
             return Scenario.processes(Scenario.process("shop", program)).uses(database)
                     .eventually("done", Duration.ofSeconds(5), s -> s.of(database).get("done").size() == 1);

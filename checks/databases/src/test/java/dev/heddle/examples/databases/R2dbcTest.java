@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.Heddle;
+import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.postgres.Postgres;
 import io.r2dbc.spi.Connection;
@@ -34,7 +35,7 @@ class R2dbcTest {
 
     @Test
     void stampsEventsWithTheStartOfTheirTransaction() {
-        Heddle.settings().seed(1).executions(2).check(() -> storing(2, Scenario.processes(1, () -> {
+        Heddle.settings().seed(1).executions(2).fuzz(() -> storing(2, Scenario.processes(1, () -> {
             Connection connection = connect();
             await(connection.beginTransaction());
             Instant begun = Instant.now();
@@ -51,7 +52,7 @@ class R2dbcTest {
 
     @Test
     void failsTheCommitOfAnAbortedTransaction() {
-        Heddle.settings().seed(1).executions(1).check(() -> storing(1, Scenario.processes(1, () -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> storing(1, Scenario.processes(1, () -> {
             Connection connection = connect();
             await(connection.beginTransaction());
             times(append(connection));
@@ -64,7 +65,7 @@ class R2dbcTest {
 
     @Test
     void startsAPluginWhoseConnectionFactoryNamesTheDatabase() {
-        Heddle.settings().seed(1).executions(1).check(() -> storing(1, Scenario.processes(1,
+        Heddle.settings().seed(1).executions(1).fuzz(() -> storing(1, Scenario.processes(1,
                 () -> ActorSystem.create("shop", ConfigFactory.load(ConfigFactory.parseString("""
                         pekko.persistence.journal.plugin = own
                         own { class = "%s", use-connection-factory = factory }
@@ -97,7 +98,7 @@ class R2dbcTest {
         return Flux.from(publisher).blockLast();
     }
 
-    private static Scenario storing(int events, Scenario scenario) {
+    private static Scenario storing(int events, ProcessScenario scenario) {
         var database = Postgres.at(URL).sql(SCHEMA);
         return scenario.uses(database)
                 .eventually("stored", Duration.ofSeconds(10), s -> s.of(database).get("events").size() == events);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.Heddle;
 import dev.heddle.api.Fault;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.service.H2Database;
+import dev.heddle.api.jdbc.H2Database;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -30,7 +30,7 @@ class SharedDatabaseTest {
 
     @Test
     void aViolationShowsTheResultOfAQuery() {
-        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.settings().executions(1).check(() -> {
+        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.settings().executions(1).fuzz(() -> {
             var database = H2Database.at("jdbc:h2:mem:stock", "CREATE TABLE stock (items INT) AS SELECT 7");
             return Scenario.processes(1, () -> Thread.sleep(1000)).uses(database)
                     .always("sold-out", s -> database.rows("SELECT items FROM stock").isEmpty());
@@ -40,18 +40,18 @@ class SharedDatabaseTest {
 
     @Test
     void waitsForARowUntilItsOwnerCommitsOrCrashes() {
-        Heddle.settings().seed(1).executions(40).check(() -> contending("UPDATE stock SET amount = amount + 1"));
+        Heddle.settings().seed(1).executions(40).fuzz(() -> contending("UPDATE stock SET amount = amount + 1"));
     }
 
     @Test
     void waitsForAKeyUntilItsOwnerCommitsOrCrashes() {
         Heddle.settings().seed(1).executions(20)
-                .check(() -> contending("INSERT INTO names VALUES ('a') ON CONFLICT DO NOTHING"));
+                .fuzz(() -> contending("INSERT INTO names VALUES ('a') ON CONFLICT DO NOTHING"));
     }
 
     @Test
     void servesTheDataSourceOfH2WithAnyPassword() {
-        Heddle.settings().executions(1).check(() -> {
+        Heddle.settings().executions(1).fuzz(() -> {
             var database = H2Database.at("jdbc:h2:mem:shop", SCHEMA);
             return Scenario.processes(1, () -> {
                 JdbcDataSource source = new JdbcDataSource();
@@ -64,7 +64,7 @@ class SharedDatabaseTest {
 
     @Test
     void keepsItsTimeIfTheClockOfACallerJumps() {
-        Heddle.settings().seed(1).executions(10).check(() -> completing(2, connection -> {
+        Heddle.settings().seed(1).executions(10).fuzz(() -> completing(2, connection -> {
             Instant last = Instant.MIN;
             for (int i = 0; i < 40; i++) {
                 ResultSet time = connection.createStatement().executeQuery("SELECT CURRENT_TIMESTAMP");
@@ -79,7 +79,7 @@ class SharedDatabaseTest {
 
     @Test
     void sendsTheCommitThatSwitchingToAutoCommitImplies() {
-        Heddle.settings().seed(1).executions(1).check(() -> completing(1, connection -> {
+        Heddle.settings().seed(1).executions(1).fuzz(() -> completing(1, connection -> {
             connection.createStatement().execute("INSERT INTO names VALUES ('a')");
             long beforeNanos = System.nanoTime();
             connection.setAutoCommit(true);

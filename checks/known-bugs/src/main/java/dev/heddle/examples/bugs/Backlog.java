@@ -26,7 +26,7 @@ final class Backlog {
     static Scenario consumedBy(Consumer<ActorSystem> consumer) {
         var consumers = Scenario.nodes(
                 2, i -> Scenario.process("n" + i, arguments -> consumer.accept(ActorSystem.create("billing"))));
-        return Scenario.of(consumers, List.of(Scenario.process("shop", arguments -> publish())))
+        return Scenario.processes(consumers, List.of(Scenario.process("shop", arguments -> publish())))
                 .uses(Kafka.at(ADDRESS).topic(TOPIC, PARTITIONS))
                 .runsFor(Duration.ofSeconds(60)).rounds(1)
                 .tolerates(Fault.SHUTDOWN).serverFaults(0);

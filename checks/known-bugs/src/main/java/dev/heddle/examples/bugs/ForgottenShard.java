@@ -19,8 +19,8 @@ final class ForgottenShard {
         return Doors.scenario(20, 20, "akka.cluster.sharding.distributed-data.majority-min-cap = 1")
                 .maxCommands(300)
                 .tolerates(CRASH, OUTAGE)
-                .weight("command", 6)
-                .weight("outage", 0.5)
-                .weight("recover", 3);
+                .weight(dev.heddle.api.EventKind.COMMAND, 6)
+                .weight(dev.heddle.api.EventKind.OUTAGE, 0.5)
+                .weight(dev.heddle.api.EventKind.RECOVER, 3);
     }
 }

@@ -1,6 +1,6 @@
 package dev.heddle.examples.bugs;
 
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 
 import dev.heddle.api.Scenario;
 import java.time.Duration;
@@ -16,6 +16,6 @@ final class KeptLease {
 
     static Scenario scenario() {
         return Doors.scenario("akka.cluster.sharding.use-lease = akka.coordination.lease")
-                .check(answersEachCommand(Duration.ofMinutes(1)));
+                .check(repliesToEachCommand(Duration.ofMinutes(1)));
     }
 }

@@ -37,7 +37,7 @@ final class LostBatch {
     }
 
     static Scenario scenario() {
-        var billed = Scenario.standIn(BilledOffsets.class, () -> new GapFinder(new TreeMap<>(), new ArrayList<>()));
+        var billed = Scenario.fake(BilledOffsets.class, () -> new GapFinder(new TreeMap<>(), new ArrayList<>()));
         return Backlog.consumedBy(system -> consume(system, billed.client()))
                 .always("no-record-skipped", s -> s.of(billed).gaps().isEmpty());
     }

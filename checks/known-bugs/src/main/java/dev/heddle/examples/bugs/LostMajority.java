@@ -3,6 +3,7 @@ package dev.heddle.examples.bugs;
 import static dev.heddle.api.Fault.CRASH;
 import static dev.heddle.api.Fault.SHUTDOWN;
 
+import dev.heddle.api.EventKind;
 import dev.heddle.api.Scenario;
 
 /**
@@ -14,6 +15,6 @@ final class LostMajority {
     private LostMajority() {}
 
     static Scenario scenario() {
-        return TwoCrashes.withResolver(4).tolerates(CRASH, SHUTDOWN).weight("recover", 0);
+        return TwoCrashes.withResolver(4).tolerates(CRASH, SHUTDOWN).weight(EventKind.RECOVER, 0);
     }
 }

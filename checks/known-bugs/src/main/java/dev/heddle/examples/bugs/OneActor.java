@@ -5,8 +5,8 @@ import static dev.heddle.api.akka.Actors.node;
 import akka.actor.Props;
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
-import dev.heddle.api.Draws;
 import dev.heddle.api.Fault;
+import dev.heddle.api.RandomSource;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.harness.invariant.Invariant;
@@ -47,7 +47,7 @@ abstract class OneActor implements Commands {
         return Scenario.of(node("actor", node -> props))
                 .asynchronous()
                 .commands(this)
-                .settles(Duration.ofSeconds(30), 1)
+                .recoversWithin(Duration.ofSeconds(30), 1)
                 .check(Invariants.properties(property()))
                 .tolerates(faults().toArray(Fault[]::new))
                 .config("""
@@ -58,7 +58,7 @@ abstract class OneActor implements Commands {
     }
 
     @Override
-    public final String next(Draws rng) {
+    public final String next(RandomSource rng) {
         return (rng.number() - 1) < maxCommands ? words.get(rng.between(0, words.size() - 1)) + " " + (rng.number() - 1)
                 : null;
     }

@@ -29,7 +29,7 @@ final class StaleStoreAnswer {
                 .clientsSend(rng -> new ShardingEnvelope<>("lamp" + rng.number(), "on"))
                 .config("akka.cluster.sharding { remember-entities = on, number-of-shards = 2 }")
                 .tolerates(PAUSE)
-                .weight("pause", 0.3);
+                .weight(dev.heddle.api.EventKind.PAUSE, 0.3);
     }
 
     private static ActorRef<ShardingEnvelope<String>> region(ActorSystem<?> system) {

@@ -16,7 +16,7 @@ final class TwoCrashes {
     private TwoCrashes() {}
 
     static Scenario scenario() {
-        return withResolver(5).tolerates(CRASH).weight("recover", 0);
+        return withResolver(5).tolerates(CRASH).weight(dev.heddle.api.EventKind.RECOVER, 0);
     }
 
     /** Returns a cluster without application actors whose split-brain resolver must keep a healthy majority alive. */

@@ -26,7 +26,7 @@ public final class DurableRows {
     }
 
     private static Scenario server(String afterInsert) {
-        var highestRow = Scenario.standIn(LongUnaryOperator.class, () -> {
+        var highestRow = Scenario.fake(LongUnaryOperator.class, () -> {
             AtomicLong highest = new AtomicLong();
             return row -> highest.accumulateAndGet(row, Math::max);
         });

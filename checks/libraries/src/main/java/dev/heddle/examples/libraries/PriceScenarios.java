@@ -1,7 +1,7 @@
 package dev.heddle.examples.libraries;
 
 import static dev.heddle.api.Fault.CRASH;
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.pekko.Actors.node;
 import static dev.heddle.api.pekko.Actors.typedRef;
 
@@ -32,7 +32,7 @@ public final class PriceScenarios {
                 .clientsAsk((rng, client) -> new PriceDesk.Ask(rng.between(1, 3), typedRef(client)))
                 .maxCommands(10)
                 .runsFor(Duration.ofSeconds(20))
-                .check(answersEachCommand(Duration.ofSeconds(10)))
+                .check(repliesToEachCommand(Duration.ofSeconds(10)))
                 .always("prices-are-right",
                         s -> s.all(PriceDesk.class).stream().allMatch(shop -> shop.wrongPrices == 0))
                 .eventually("library-did-its-work", Duration.ofMinutes(1), s -> s.all(PriceDesk.class).stream()

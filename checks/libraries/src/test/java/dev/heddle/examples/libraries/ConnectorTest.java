@@ -27,13 +27,13 @@ class ConnectorTest {
     @Test
     void producesAndConsumes() {
         assertEquals("3.8.0", AppInfoParser.getVersion());
-        Heddle.settings().executions(1).check(ConnectorTest::scenario);
+        Heddle.settings().executions(1).fuzz(ConnectorTest::scenario);
     }
 
     static Scenario scenario() {
         var kafka = Kafka.at(ADDRESS).topic("orders", 1).topic("invoices", 1);
         return Scenario.processes(1, ConnectorTest::orderAndBill).uses(kafka).runsFor(Duration.ofSeconds(5)).rounds(1)
-                .settles(Duration.ofSeconds(15), 1)
+                .recoversWithin(Duration.ofSeconds(15), 1)
                 .check(kafka.published("invoices", Duration.ofSeconds(15), s -> List.of("for tea")));
     }
 

@@ -10,12 +10,12 @@ class DurableRowsTest {
     @Test
     void aLossOfPowerLosesACommittedRow() {
         AssertionError found = assertThrows(
-                AssertionError.class, () -> Heddle.settings().executions(30).check(DurableRows::committed));
+                AssertionError.class, () -> Heddle.settings().executions(30).fuzz(DurableRows::committed));
         assertTrue(found.getMessage().contains("an acknowledged row is lost"), found.getMessage());
     }
 
     @Test
     void aForcedRowSurvives() {
-        Heddle.settings().executions(30).check(DurableRows::forced);
+        Heddle.settings().executions(30).fuzz(DurableRows::forced);
     }
 }

@@ -1,38 +1,48 @@
 package dev.heddle.examples.libraries;
 
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
 import dev.heddle.junit.HeddleTest;
 
 /** Each library starts anew in every execution, and does its work. */
 class PricesTest {
-    @HeddleTest(value = PriceScenarios.class, method = "actor", targetOptions = "library=caffeine",
-            executions = 5)
-    void caffeineInAnActor() {}
+    @HeddleTest(targetOptions = "library=caffeine", executions = 5)
+    Scenario caffeineInAnActor(Setup setup) {
+        return PriceScenarios.actor(setup);
+    }
 
-    @HeddleTest(value = PriceScenarios.class, method = "processes", targetOptions = "library=caffeine",
-            executions = 10)
-    void caffeineInProcessesThatCrash() {}
+    @HeddleTest(targetOptions = "library=caffeine", executions = 10)
+    Scenario caffeineInProcessesThatCrash(Setup setup) {
+        return PriceScenarios.processes(setup);
+    }
 
-    @HeddleTest(value = PriceScenarios.class, method = "actor", targetOptions = "library=guava",
-            executions = 5)
-    void guavaInAnActor() {}
+    @HeddleTest(targetOptions = "library=guava", executions = 5)
+    Scenario guavaInAnActor(Setup setup) {
+        return PriceScenarios.actor(setup);
+    }
 
-    @HeddleTest(value = PriceScenarios.class, method = "processes", targetOptions = "library=guava",
-            executions = 10)
-    void guavaInProcessesThatCrash() {}
+    @HeddleTest(targetOptions = "library=guava", executions = 10)
+    Scenario guavaInProcessesThatCrash(Setup setup) {
+        return PriceScenarios.processes(setup);
+    }
 
-    @HeddleTest(value = PriceScenarios.class, method = "actor", targetOptions = "library=hikari",
-            executions = 5)
-    void hikariInAnActor() {}
+    @HeddleTest(targetOptions = "library=hikari", executions = 5)
+    Scenario hikariInAnActor(Setup setup) {
+        return PriceScenarios.actor(setup);
+    }
 
-    @HeddleTest(value = PriceScenarios.class, method = "processes", targetOptions = "library=hikari",
-            executions = 10)
-    void hikariInProcessesThatCrash() {}
+    @HeddleTest(targetOptions = "library=hikari", executions = 10)
+    Scenario hikariInProcessesThatCrash(Setup setup) {
+        return PriceScenarios.processes(setup);
+    }
 
-    @HeddleTest(value = PriceScenarios.class, method = "actor", targetOptions = "library=guice",
-            executions = 5)
-    void guiceInAnActor() {}
+    @HeddleTest(targetOptions = "library=guice", executions = 5)
+    Scenario guiceInAnActor(Setup setup) {
+        return PriceScenarios.actor(setup);
+    }
 
-    @HeddleTest(value = PriceScenarios.class, method = "processes", targetOptions = "library=guice",
-            executions = 10)
-    void guiceInProcessesThatCrash() {}
+    @HeddleTest(targetOptions = "library=guice", executions = 10)
+    Scenario guiceInProcessesThatCrash(Setup setup) {
+        return PriceScenarios.processes(setup);
+    }
 }

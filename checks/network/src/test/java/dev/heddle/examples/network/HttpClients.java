@@ -2,9 +2,9 @@ package dev.heddle.examples.network;
 
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.api.Fault;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.service.HttpService;
+import dev.heddle.api.http.HttpService;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -50,9 +50,9 @@ final class HttpClients {
     }
 
     static Scenario scenario(Library library, boolean timeouts, boolean retries) {
-        var ledger = Scenario.standIn(Ledger.class, () -> new LedgerInMemory(new ArrayList<>()));
+        var ledger = Scenario.fake(Ledger.class, () -> new LedgerInMemory(new ArrayList<>()));
         return Scenario.processes(1, () -> fetchAll(client(library, timeouts), retries, ledger.client()))
-                .uses(HttpService.of("https://rates.example.com", call -> new HttpAnswer(200, "1.08")))
+                .uses(HttpService.of("https://rates.example.com", call -> new HttpReply(200, "1.08")))
                 .always("whole-rates", s -> s.of(ledger).rates().stream().allMatch("1.08"::equals))
                 .eventually("all-rates", Duration.ofMinutes(2), s -> s.of(ledger).rates().size() == RATES)
                 .tolerates(Fault.SERVICE, Fault.SLOW_SERVICE, Fault.RESET, Fault.HANG, Fault.HALF_OPEN,
@@ -82,7 +82,7 @@ final class HttpClients {
     }
 
     private static String body(int status, String body) throws IOException {
-        return new HttpAnswer(status, body).expect(200).body();
+        return new HttpReply(status, body).expect(200).body();
     }
 
     private static Callable<String> apache(Duration limit) {

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,11 +41,11 @@ class HttpClientsTest {
     }
 
     private static void onlyTheFirstPasses(ScenarioSupplier sound, ScenarioSupplier... unsound) {
-        Heddle.settings().executions(40).check(sound);
+        Heddle.settings().executions(40).fuzz(sound);
 
         for (ScenarioSupplier scenario : unsound) {
             AssertionError found =
-                    assertThrows(AssertionError.class, () -> Heddle.settings().executions(40).check(scenario));
+                    assertThrows(AssertionError.class, () -> Heddle.settings().executions(40).fuzz(scenario));
             assertTrue(found.getMessage().contains("all-rates violated"), found::getMessage);
         }
     }

@@ -1,21 +1,21 @@
 package dev.heddle.examples.network;
 
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
-import dev.heddle.api.service.HttpCall;
-import dev.heddle.api.service.HttpService;
+import dev.heddle.api.http.HttpService;
+import dev.heddle.api.http.ServiceRequest;
 import java.util.function.Function;
 
 /** One of the {@link Probes}, which begins at the second 2, and throws its observation. */
 final class ProbeScenario {
-    private static final class Server implements Function<HttpCall, HttpAnswer> {
+    private static final class Server implements Function<ServiceRequest, HttpReply> {
         private int effects;
 
         @Override
-        public HttpAnswer apply(HttpCall call) {
+        public HttpReply apply(ServiceRequest call) {
             effects += call.path().equals("/work") ? 1 : 0;
-            return new HttpAnswer(200, call.path().equals("/work") ? "done" : effects + " effects");
+            return new HttpReply(200, call.path().equals("/work") ? "done" : effects + " effects");
         }
     }
 

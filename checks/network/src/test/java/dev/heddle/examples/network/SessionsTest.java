@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import dev.heddle.Heddle;
 import dev.heddle.api.Fault;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.HttpSession;
 import dev.heddle.api.Property;
 import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.ScenarioSupplier;
 import dev.heddle.api.Session;
-import dev.heddle.api.service.HttpCall;
-import dev.heddle.api.service.HttpService;
+import dev.heddle.api.fuzz.ScenarioSupplier;
+import dev.heddle.api.http.HttpService;
+import dev.heddle.api.http.ServiceRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -35,16 +35,16 @@ import org.junit.jupiter.api.Test;
 class SessionsTest {
     private static final Duration RECOVERY = Duration.ofMinutes(1);
 
-    static final class Payments implements Function<HttpCall, HttpAnswer> {
+    static final class Payments implements Function<ServiceRequest, HttpReply> {
         private final Set<String> keys = new HashSet<>();
         private final List<String> charges = new ArrayList<>();
 
         @Override
-        public HttpAnswer apply(HttpCall call) {
+        public HttpReply apply(ServiceRequest call) {
             if (keys.add(call.headers().get("Idempotency-Key"))) {
                 charges.add(call.path());
             }
-            return new HttpAnswer(200, "charged");
+            return new HttpReply(200, "charged");
         }
     }
 
@@ -69,11 +69,10 @@ class SessionsTest {
     }
 
     private static Scenario durableShop() {
-        return shop().check(Property.acknowledgedCommandsSurvive(RECOVERY, (request, answer, client) -> {
-            HttpAnswer response = (HttpAnswer) answer;
-            return response.status() != 201 ? null
-                    : new ReadBack("GET /orders/" + response.json("id"), read -> ((HttpAnswer) read).status() == 200);
-        }));
+        return shop().check(Property.acknowledgedCommandsSurvive(RECOVERY,
+                ReadBack.after(String.class, HttpReply.class, reply -> reply.status() == 201,
+                        (request, reply, client) -> ReadBack.of(
+                                "GET /orders/" + reply.json("id"), HttpReply.class, read -> read.status() == 200))));
     }
 
     /** Counts the requests to each node, and answers with that count. */
@@ -99,12 +98,12 @@ class SessionsTest {
     }
 
     private static void passes(ScenarioSupplier scenario) {
-        Heddle.settings().executions(10).check(scenario);
+        Heddle.settings().executions(10).fuzz(scenario);
     }
 
     private static String finds(String violation, ScenarioSupplier scenario) {
         String message =
-                assertThrows(AssertionError.class, () -> Heddle.settings().executions(60).check(scenario)).getMessage();
+                assertThrows(AssertionError.class, () -> Heddle.settings().executions(60).fuzz(scenario)).getMessage();
         assertTrue(message.contains(violation), message);
         return message;
     }
@@ -128,7 +127,7 @@ class SessionsTest {
     @Tag("story")
     void aReadBackFindsALostOrder() {
         finds("but in the end GET /orders/o1",
-                () -> durableShop().skipInvariants("client-assertions", "charged-once").tolerates(Fault.CRASH));
+                () -> durableShop().skipProperties("client-assertions", "charged-once").tolerates(Fault.CRASH));
     }
 
     @Test

@@ -16,7 +16,7 @@ class OwnershipTest {
     void ownerStaysAfterItHasGivenUp() {
         AssertionError found = assertThrows(AssertionError.class, () -> Heddle.settings()
                 .schedule(Path.of("schedules/stale-owner.schedule"))
-                .check(OwnershipScenario::scenario));
+                .fuzz(OwnershipScenario::scenario));
         assertTrue(found.getMessage().contains("one-owner violated"), found.getMessage());
         StoryFile.check(found);
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.storyfiles.StoryFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +31,7 @@ class OpenDaylightTest {
     private static void shows(String invariant, String schedule, ScenarioSupplier scenario) {
         String file = "schedules/" + schedule + ".schedule";
         AssertionError found = assertThrows(AssertionError.class,
-                () -> Heddle.settings().schedule(Path.of(file)).check(scenario));
+                () -> Heddle.settings().schedule(Path.of(file)).fuzz(scenario));
         assertTrue(found.getMessage().contains(invariant + " violated by"), found.getMessage());
         StoryFile.check(found);
     }

@@ -1,6 +1,6 @@
 package dev.heddle.examples.stories;
 
-import static dev.heddle.api.Scenario.standIn;
+import static dev.heddle.api.Scenario.fake;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActor;
@@ -97,11 +97,11 @@ class EarlyCommit {
 
     static Scenario scenario(Setup setup) {
         boolean oneSink = setup.bug("committable-sink", "commits offsets in the order of the acknowledgements");
-        var broker = standIn(Broker.class, () -> CompletableFuture::completedFuture);
+        var broker = fake(Broker.class, () -> CompletableFuture::completedFuture);
         var copier = node("copier", n -> new Copier(n.use(broker), oneSink));
         return Scenario.of(copier).tolerates(Fault.SERVICE).clientsSend(copier, rng -> "record")
                 // The callbacks of the mock producer share a set without a lock, which is not the bug of interest.
-                .skipInvariants("no-data-race")
+                .skipProperties("no-data-race")
                 .always("committed-is-written", s -> LongStream.range(0, s.of(copier).committed)
                         .allMatch(s.of(copier).acknowledged::contains));
     }

@@ -5,7 +5,7 @@ import akka.http.javadsl.Http;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import com.typesafe.config.ConfigFactory;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
@@ -43,8 +43,8 @@ class KeepAliveRace {
                 keeps ? "" : "akka.http.host-connection-pool.keep-alive-timeout = 3s");
         return Scenario.processes(backend, frontend)
                 .clientsSend(frontend, rng -> "GET /buy/" + rng.number())
-                .never("closed-unexpectedly", s -> s.answers(HttpAnswer.class).stream()
+                .never("closed-unexpectedly", s -> s.replies(HttpReply.class).stream()
                         .anyMatch(answer -> answer.status() == 502 && !answer.body().contains("Connect(")))
-                .check(Property.answersEachCommand(Duration.ofMinutes(1)));
+                .check(Property.repliesToEachCommand(Duration.ofMinutes(1)));
     }
 }

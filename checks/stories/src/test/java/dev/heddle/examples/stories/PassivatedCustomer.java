@@ -68,6 +68,6 @@ class PassivatedCustomer {
                         + "akka.actor.warn-about-java-serializer-usage = off\n"
                         + "akka.persistence.journal.plugin = akka.persistence.journal.inmem")
                 .clientsSend(rng -> new Order("c" + rng.between(1, 2), rng.between(1, 9)))
-                .check(Property.answersEachCommand(Duration.ofMinutes(1)));
+                .check(Property.repliesToEachCommand(Duration.ofMinutes(1)));
     }
 }

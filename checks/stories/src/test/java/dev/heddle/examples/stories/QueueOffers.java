@@ -1,6 +1,6 @@
 package dev.heddle.examples.stories;
 
-import static dev.heddle.api.Scenario.standIn;
+import static dev.heddle.api.Scenario.fake;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActorWithStash;
@@ -66,7 +66,7 @@ class QueueOffers {
 
     static Scenario scenario(Setup setup) {
         boolean eager = setup.bug("eager", "offers without waiting for the previous offer");
-        var topic = standIn(Topic.class, FakeTopic::new);
+        var topic = fake(Topic.class, FakeTopic::new);
         var publisher = node("publisher", n -> new Publisher(n.use(topic), eager));
         return Scenario.of(publisher).clientsSend(publisher, rng -> new Schedule(rng.number(), rng.between(1, 3)))
                 .eventually("all-published", Duration.ofSeconds(10),

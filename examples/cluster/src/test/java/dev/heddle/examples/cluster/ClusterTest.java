@@ -4,7 +4,7 @@ import static dev.heddle.api.Fault.CRASH;
 import static dev.heddle.api.Fault.PARTITION;
 import static dev.heddle.api.Fault.SCALE_OUT;
 import static dev.heddle.api.Property.acknowledgedCommandsSurvive;
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.Property.staysAvailable;
 import static dev.heddle.api.pekko.Actors.cluster;
 import static dev.heddle.api.pekko.Actors.typedRef;
@@ -12,10 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.api.pekko.Actors;
 import dev.heddle.storyfiles.StoryFile;
 import java.time.Duration;
@@ -51,8 +51,8 @@ class ClusterTest {
                 system -> ClusterSharding.get(system).init(Entity.of(Seat.KEY, e -> seat.apply(e.getEntityId()))))
                 .clientsAsk((rng, client) -> new ShardingEnvelope<>(
                         "seat" + rng.between(1, 3), new Book("customer" + rng.between(1, 9), typedRef(client))))
-                .always("sold-once", s -> s.answers(Booked.class).stream().distinct().map(Booked::seat).distinct()
-                        .count() == s.answers(Booked.class).stream().distinct().count())
+                .always("sold-once", s -> s.replies(Booked.class).stream().distinct().map(Booked::seat).distinct()
+                        .count() == s.replies(Booked.class).stream().distinct().count())
                 .tolerates(CRASH, PARTITION);
     }
 
@@ -91,8 +91,8 @@ class ClusterTest {
     void unmodifiedApplicationAnswersAllHttpRequests() {
         passes(() -> Scenario.processes(3, () -> BoxOffice.main(new String[0]))
                 .clientsSend(rng -> "POST /seats/" + rng.between(1, 3) + " customer" + rng.between(1, 9))
-                .never("unavailable", s -> s.answers(HttpAnswer.class).stream().anyMatch(a -> a.status() != 200))
-                .check(answersEachCommand(Duration.ofMinutes(1))));
+                .never("unavailable", s -> s.replies(HttpReply.class).stream().anyMatch(a -> a.status() != 200))
+                .check(repliesToEachCommand(Duration.ofMinutes(1))));
     }
 
     @Test
@@ -122,7 +122,7 @@ class ClusterTest {
         })
                 .clientsAsk((rng, client) -> new Print("ticket" + rng.between(1, 1_000_000), typedRef(client)))
                 .always("printed-once",
-                        s -> s.answers(String.class).stream().distinct().count() == s.answers(String.class).size())
+                        s -> s.replies(String.class).stream().distinct().count() == s.replies(String.class).size())
                 .tolerates(PARTITION));
     }
 
@@ -143,13 +143,13 @@ class ClusterTest {
     }
 
     private static void passes(ScenarioSupplier scenario) {
-        Heddle.settings().executions(5).check(scenario);
+        Heddle.settings().executions(5).fuzz(scenario);
     }
 
     private static AssertionError finds(String violation, ScenarioSupplier scenario) {
         AssertionError found =
                 assertThrows(AssertionError.class,
-                        () -> Heddle.settings().minimizeTime(Duration.ofSeconds(5)).check(scenario));
+                        () -> Heddle.settings().minimizeTime(Duration.ofSeconds(5)).fuzz(scenario));
         assertTrue(found.getMessage().contains(violation), found.getMessage());
         return found;
     }

@@ -1,7 +1,7 @@
 package dev.heddle.examples.orderservice;
 
 import dev.heddle.api.Fault;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.api.Program;
 import dev.heddle.api.Scenario;
@@ -28,7 +28,7 @@ public final class OrderServiceScenario {
         Function<States, List<Object>> billed =
                 s -> database.rows("SELECT order_id FROM invoices").stream().map(row -> row.get(0)).toList();
         var consumers = kafka.processing("orders", billed);
-        return Scenario.of(shops, billing)
+        return Scenario.processes(shops, billing)
                 .uses(kafka, database)
                 .clientsSend(shops, rng -> "POST /orders/o" + rng.number() + " " + rng.oneOf("ann", "bob", "eve"))
                 .check(kafka.published("orders", RECOVERY, OrderServiceScenario::placed),
@@ -38,7 +38,7 @@ public final class OrderServiceScenario {
 
     /** Returns the orders that the service has confirmed to a client. */
     private static List<String> placed(States states) {
-        return states.answers(HttpAnswer.class).stream().filter(answer -> answer.status() == 200)
+        return states.replies(HttpReply.class).stream().filter(answer -> answer.status() == 200)
                 .map(answer -> answer.body().replace("placed ", "")).toList();
     }
 
@@ -46,7 +46,7 @@ public final class OrderServiceScenario {
         var shop = Scenario.process(name, OrderService::main).property("orders.await-acknowledgement",
                 offIf(setup.bug("fire-and-forget", "the projection does not wait for Kafka")));
         return setup.bug("renamed-field", "an upgrade renames a field of an event")
-                ? shop.upgradedFrom(
+                ? shop.upgradesFrom(
                         Program.inJars(OrderService.class.getName(), "target/v1-classes").beforeScenarioClassPath())
                 : shop;
     }

@@ -1,5 +1,7 @@
 package dev.heddle.examples.orderservice;
 
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
 import dev.heddle.junit.HeddleTest;
 import dev.heddle.storyfiles.SavedFinds;
 import org.junit.jupiter.api.AutoClose;
@@ -12,8 +14,10 @@ class OrderServiceTest {
     @AutoClose
     private static final SavedFinds FINDS = new SavedFinds(OrderServiceTest.class);
 
-    @HeddleTest(value = OrderServiceScenario.class, executions = 1)
-    void billsEachOrderOnce() {}
+    @HeddleTest(executions = 1)
+    Scenario billsEachOrderOnce(Setup setup) {
+        return OrderServiceScenario.scenario(setup);
+    }
 
     /** These stories take minutes, so the test runs only with {@code -Dtest.tier=story}. */
     @ParameterizedTest

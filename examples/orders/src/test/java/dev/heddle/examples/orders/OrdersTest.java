@@ -25,13 +25,13 @@ class OrdersTest {
 
     @Test
     void cancelledOrdersAreFree() {
-        Heddle.check(() -> saga(true));
+        Heddle.fuzz(() -> saga(true));
     }
 
     @Test
     @Tag("long")
     void findsTheCancellationThatOvertakesTheCharge() {
-        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.check(() -> saga(false)));
+        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.fuzz(() -> saga(false)));
         assertTrue(found.getMessage().startsWith("cancelled-orders-are-free violated by orders, bank"),
                 found.getMessage());
     }

@@ -33,7 +33,7 @@ final class BroadcastScenario {
                     nodes.stream().filter(s::isUp).forEach(node -> delivered.addAll(s.of(node)));
                     return nodes.stream().allMatch(node -> s.crashes(node) > 0 || s.of(node).containsAll(delivered));
                 })
-                .tolerates(CRASH, DUPLICATE).weight("recover", 0);
+                .tolerates(CRASH, DUPLICATE).weight(dev.heddle.api.EventKind.RECOVER, 0);
     }
 
     private static Broadcaster broadcaster(List<ActorRef> peers, boolean silent, boolean eager) {

@@ -1,6 +1,6 @@
 package dev.heddle.examples.commit;
 
-import dev.heddle.api.Disk;
+import dev.heddle.api.experimental.Disk;
 import java.util.List;
 
 /** A journal on the simulated disk of a node. */

@@ -5,6 +5,7 @@ import static dev.heddle.api.Scenario.nodes;
 import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.ActorRef;
+import dev.heddle.api.EventKind;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.akka.NodeContext;
@@ -49,7 +50,7 @@ final class FailoverScenario {
                 .eventually("no-black-hole", RECOVERY, s -> controllers.stream().mapToInt(s::crashes).sum() > 1
                         || switches.stream().anyMatch(own -> s.crashes(own) > 0)
                         || switches.stream().map(s::of).noneMatch(own -> own.dead().contains(own.port())))
-                .tolerates(CRASH).weight("recover", 0);
+                .tolerates(CRASH).weight(EventKind.RECOVER, 0);
     }
 
     /** Makes the first controller the master. A controller that restarts after a crash becomes the standby. */

@@ -1,6 +1,6 @@
 package dev.heddle.examples.philosophers;
 
-import static dev.heddle.api.Property.answersEachCommand;
+import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.Scenario.nodes;
 import static dev.heddle.api.akka.Actors.node;
 
@@ -21,6 +21,6 @@ final class PhilosophersScenario {
         return Scenario.of(nodes(count, i -> node("p" + i,
                 n -> new Philosopher(n.ref("p" + (i % count + 1)), i == count && !leftFirst))))
                 .clientsSend(rng -> Philosopher.DINE)
-                .check(answersEachCommand(MEALS));
+                .check(repliesToEachCommand(MEALS));
     }
 }

@@ -1,6 +1,6 @@
 package dev.heddle.examples.register;
 
-import dev.heddle.api.Disk;
+import dev.heddle.api.experimental.Disk;
 
 /** Disk-backed storage for a replica's copy and start count. */
 final class RegisterDisk implements RegisterStorage {

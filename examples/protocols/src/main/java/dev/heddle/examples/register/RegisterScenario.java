@@ -1,7 +1,7 @@
 package dev.heddle.examples.register;
 
-import static dev.heddle.api.Property.answersAgain;
 import static dev.heddle.api.Property.linearizable;
+import static dev.heddle.api.Property.repliesAgain;
 import static dev.heddle.api.Scenario.nodes;
 import static dev.heddle.api.akka.Actors.node;
 
@@ -37,8 +37,8 @@ final class RegisterScenario {
                 // Clients do not compute checksums, so their requests stay intact.
                 .corruptions(message -> message instanceof Request ? List.of() : Corruptions.ofRecord(message));
         return protocol.survivesRestarts()
-                ? register.check(answersAgain(RECOVERY, rng -> new Read()))
-                : register.weight("recover", 0);
+                ? register.check(repliesAgain(RECOVERY, rng -> new Read()))
+                : register.weight(dev.heddle.api.EventKind.RECOVER, 0);
     }
 
     private static String step(String value, Object request, Object answer) {

@@ -2,7 +2,7 @@ package dev.heddle.examples.cart;
 
 import static dev.heddle.api.Fault.CRASH;
 import static dev.heddle.api.Fault.SERVICE;
-import static dev.heddle.api.Property.answersAreDurable;
+import static dev.heddle.api.Property.repliesAreDurable;
 import static dev.heddle.api.Property.stateSurvivesRestart;
 import static dev.heddle.api.pekko.Actors.node;
 import static dev.heddle.api.pekko.Actors.ref;
@@ -11,8 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
+import dev.heddle.api.ActorScenario;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.ScenarioSupplier;
+import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.examples.cart.ShoppingCart.AddItem;
 import dev.heddle.storyfiles.StoryFile;
 import org.junit.jupiter.api.Tag;
@@ -31,15 +32,15 @@ class ShoppingCartTest {
                 .clientsAsk(cart, (rng, client) -> new ClassicCart.AddItem("apple", rng.between(1, 3), ref(client))));
     }
 
-    private static Scenario persistent(Scenario scenario) {
-        return scenario.check(answersAreDurable()).check(stateSurvivesRestart()).tolerates(CRASH, SERVICE);
+    private static Scenario persistent(ActorScenario scenario) {
+        return scenario.check(repliesAreDurable()).check(stateSurvivesRestart()).tolerates(CRASH, SERVICE);
     }
 
     @Test
     @Tag("long")
     void correctCartsLoseNothing() {
-        Heddle.settings().executions(200).check(() -> typed(Mistake.NONE));
-        Heddle.settings().executions(200).check(() -> classic(Mistake.NONE));
+        Heddle.settings().executions(200).fuzz(() -> typed(Mistake.NONE));
+        Heddle.settings().executions(200).fuzz(() -> classic(Mistake.NONE));
     }
 
     @Test
@@ -63,7 +64,7 @@ class ShoppingCartTest {
     }
 
     private static AssertionError finds(String violation, ScenarioSupplier scenario) {
-        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.check(scenario));
+        AssertionError found = assertThrows(AssertionError.class, () -> Heddle.fuzz(scenario));
         assertTrue(found.getMessage().contains(violation), found.getMessage());
         return found;
     }

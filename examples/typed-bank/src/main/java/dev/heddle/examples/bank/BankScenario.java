@@ -20,7 +20,7 @@ final class BankScenario {
                 .clientsAsk(branches,
                         (rng, customer) -> new Serve(rng.chance(0.3) ? 0 : rng.number(), typedRef(customer)))
                 .check(linearizable(0, BankScenario::serve)
-                        .withAnswers(Teller.TRY_AGAIN::equals, Teller.UNKNOWN::equals));
+                        .withReplies(Teller.TRY_AGAIN::equals, Teller.UNKNOWN::equals));
     }
 
     /** Returns the balance after a request, or null if the answer contradicts that balance. */

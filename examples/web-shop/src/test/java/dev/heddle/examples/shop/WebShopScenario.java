@@ -5,11 +5,11 @@ import static dev.heddle.api.Fault.PARTITION;
 import static dev.heddle.api.Fault.SERVICE;
 import static dev.heddle.api.Fault.SLOW_SERVICE;
 
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.service.H2Database;
-import dev.heddle.api.service.HttpCall;
-import dev.heddle.api.service.HttpService;
+import dev.heddle.api.http.HttpService;
+import dev.heddle.api.http.ServiceRequest;
+import dev.heddle.api.jdbc.H2Database;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,17 +21,17 @@ import java.util.function.Function;
 final class WebShopScenario {
 
     /** The payment service. It ignores a request whose key it has seen before. */
-    static final class PaymentService implements Function<HttpCall, HttpAnswer> {
+    static final class PaymentService implements Function<ServiceRequest, HttpReply> {
         private final Set<String> keys = new TreeSet<>();
         private final List<String> charges = new ArrayList<>();
 
         @Override
-        public HttpAnswer apply(HttpCall call) {
+        public HttpReply apply(ServiceRequest call) {
             String key = call.headers().get("Idempotency-Key");
             if (key == null || keys.add(key)) {
                 charges.add(call.path());
             }
-            return new HttpAnswer(200, "charged");
+            return new HttpReply(200, "charged");
         }
     }
 
@@ -61,7 +61,7 @@ final class WebShopScenario {
                 .never("charged-twice", s -> hasDuplicates(s.of(payments).charges))
                 .eventually("each-sale-once", Duration.ofMinutes(2), s -> {
                     List<List<Object>> sales = s.of(database).get("sales");
-                    long paid = s.answers(HttpAnswer.class).stream().filter(answer -> answer.status() == 200).count();
+                    long paid = s.replies(HttpReply.class).stream().filter(answer -> answer.status() == 200).count();
                     return sales.size() >= paid && !hasDuplicates(sales);
                 })
                 .tolerates(CRASH, PARTITION, SERVICE, SLOW_SERVICE);

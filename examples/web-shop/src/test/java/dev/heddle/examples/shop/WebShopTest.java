@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
-import dev.heddle.api.Check;
+import dev.heddle.api.fuzz.Fuzzer;
 import dev.heddle.storyfiles.StoryFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -16,24 +16,24 @@ class WebShopTest {
     @Test
     @Tag("long")
     void chargesAndCountsEachOrderOnce() {
-        Heddle.settings().executions(3).check(WebShopScenario::correct);
+        Heddle.settings().executions(3).fuzz(WebShopScenario::correct);
     }
 
     @Test
     @Tag("long")
     @Tag("story")
     void chargesTwiceWithoutAKey() {
-        assertFails("charged-twice", () -> replaying("charged-twice").check(WebShopScenario::noKey));
+        assertFails("charged-twice", () -> replaying("charged-twice").fuzz(WebShopScenario::noKey));
     }
 
     @Test
     @Tag("long")
     @Tag("story")
     void countsTwiceIfTheOffsetIsSavedLater() {
-        assertFails("each-sale-once", () -> replaying("counted-twice").check(WebShopScenario::atLeastOnce));
+        assertFails("each-sale-once", () -> replaying("counted-twice").fuzz(WebShopScenario::atLeastOnce));
     }
 
-    private static Check replaying(String schedule) {
+    private static Fuzzer replaying(String schedule) {
         return Heddle.settings().schedule(Path.of("schedules", schedule + ".schedule"));
     }
 

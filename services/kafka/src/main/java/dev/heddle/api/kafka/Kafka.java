@@ -5,16 +5,17 @@ import dev.heddle.api.ProcessSpec;
 import dev.heddle.api.Program;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.ScenarioSpec;
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.api.States;
-import dev.heddle.api.internal.ProcessSettings;
-import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.loading.TargetClassPath;
+import dev.heddle.system.definition.ProgramPaths;
+import dev.heddle.system.property.ReadStates;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -164,16 +165,16 @@ public final class Kafka implements Service<Map<String, List<String>>> {
 
     static Program withOwnJar(Program release) {
         Path own = Path.of(URI.create(Kafka.class.getProtectionDomain().getCodeSource().getLocation().toString()));
-        return new Program(MAIN, Stream.concat(release.classPath().stream(), Stream.of(own)).toList());
+        return Program.inJars(MAIN, Stream.concat(ProgramPaths.of(release).stream(), Stream.of(own)).toList());
     }
 
     private ProcessSpec server(int index) {
         ProcessSpec server = Scenario.server(advertised(index).getHostString(), program);
-        ProcessSettings settings = ProcessSettings.of(server);
+        ProcessSpec.Settings settings = ScenarioSpec.settingsOf(server);
         configured.stream().skip(index).limit(1).map(InetSocketAddress::getHostString)
                 .filter(host -> !host.matches("localhost|127.*")).forEach(settings.hosts::add);
         settings.main = arguments -> brokers.run(index);
-        settings.companion = new ProcessSettings.Companion() {
+        settings.companion = new ProcessSpec.Settings.Companion() {
             @Override
             public boolean isReady() {
                 return brokers.isReady(index);
@@ -216,7 +217,8 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     /** Returns brokers that have not started yet, on the class path of a program. */
     static KafkaBrokers load(Program program, KafkaBrokers.Layout layout) {
         ClassLoader scenario = SimulatedProcess.current().jvm().loader();
-        Class<?> type = SimulatedJvm.outside(() -> TargetClassPath.ofProgram(scenario, program.classPath(), MAIN, true)
+        List<Path> classPath = ProgramPaths.of(program);
+        Class<?> type = SimulatedJvm.outside(() -> TargetClassPath.ofProgram(scenario, classPath, MAIN, true)
                 .load("dev.heddle.kafka.BrokerCluster"));
         try {
             return (KafkaBrokers) type.getConstructor(KafkaBrokers.Layout.class).newInstance(layout);
@@ -277,7 +279,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      * Returns the ready-made properties of the consumers of a topic.
      *
      * @param processed returns the values that the application has processed, in that order and with repetitions. It
-     *     must read something that survives crashes: a stand-in, a database, or another topic.
+     *     must read something that survives crashes: a fake, a database, or another topic.
      */
     public Processing processing(String topic, Function<States, ? extends Collection<?>> processed) {
         return new Processing(this, topic,

@@ -3,9 +3,9 @@ package dev.heddle.api.kafka;
 import dev.heddle.api.Experimental;
 import dev.heddle.api.Property;
 import dev.heddle.api.States;
-import dev.heddle.api.internal.ReadStates;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.log.Clause;
+import dev.heddle.system.property.ReadStates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +25,7 @@ public final class Processing {
     private final Kafka kafka;
     private final String topic;
     private final Function<States, ? extends Collection<?>> processed;
-    private final Function<KafkaRecord, ?> identity;
+    private Function<KafkaRecord, ?> identity;
 
     Processing(Kafka kafka, String topic, Function<States, ? extends Collection<?>> processed,
             Function<KafkaRecord, ?> identity) {
@@ -35,9 +35,10 @@ public final class Processing {
         this.identity = identity;
     }
 
-    /** Returns a copy that identifies each record by a function, such as its key, instead of by its value. */
+    /** Identifies each record by a function, such as its key, instead of by its value. Returns this object. */
     public Processing identifiedBy(Function<KafkaRecord, ?> id) {
-        return new Processing(kafka, topic, processed, id);
+        identity = id;
+        return this;
     }
 
     /**

@@ -17,16 +17,16 @@ public record Produce(String topic, String key, String value) {
         return new Produce(topic, KafkaRecord.text(key), KafkaRecord.text(value));
     }
 
-    /** Returns this command with a header, whose value is a {@linkplain KafkaRecord#text text or bytes}. */
-    public WithHeaders header(String name, String text) {
-        return new WithHeaders(this, Map.of()).header(name, text);
+    /** Returns a new command with a header, whose value is a {@linkplain KafkaRecord#text text or bytes}. */
+    public WithHeaders withHeader(String name, String text) {
+        return new WithHeaders(this, Map.of()).withHeader(name, text);
     }
 
     /** The command to produce a record that has headers. */
     @Experimental
     public record WithHeaders(Produce produce, Map<String, String> headers) {
         /** Returns the command with one more header. */
-        public WithHeaders header(String name, String text) {
+        public WithHeaders withHeader(String name, String text) {
             Map<String, String> all = new TreeMap<>(headers);
             all.put(name, text);
             return new WithHeaders(produce, all);

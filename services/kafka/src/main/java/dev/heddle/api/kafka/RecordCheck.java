@@ -2,14 +2,14 @@ package dev.heddle.api.kafka;
 
 import dev.heddle.api.Property;
 import dev.heddle.api.States;
-import dev.heddle.api.internal.DefinedProperty;
-import dev.heddle.api.internal.FinalStateMonitor;
-import dev.heddle.api.internal.ReadStates;
-import dev.heddle.api.internal.StateProperty;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.system.property.DefinedProperty;
+import dev.heddle.system.property.FinalStateMonitor;
+import dev.heddle.system.property.ReadStates;
+import dev.heddle.system.property.StateProperty;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -39,9 +39,9 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
                             // Next, say what clients send: an HTTP request, or a message for the guardian actor.
                             // .clientsSend(rng -> "GET /orders/" + rng.between(1, 3))
                             // Then say what must hold.
-                            // .check(Property.answersEachCommand(Duration.ofMinutes(1)))
-                            // .never("server-error", s -> s.answers(HttpAnswer.class).stream()
-                            //         .anyMatch(answer -> answer.status() == 500))
+                            // .check(Property.repliesToEachCommand(Duration.ofMinutes(1)))
+                            // .never("server-error", s -> s.replies(HttpReply.class).stream()
+                            //         .anyMatch(reply -> reply.status() == 500))
                             // The last five hit its connections and lookups; remove those that it need not survive.
                             .tolerates(Fault.CRASH,
                                     Fault.HANG, Fault.HALF_OPEN, Fault.HTTP_ERROR, Fault.NEW_ADDRESS, Fault.DNS);

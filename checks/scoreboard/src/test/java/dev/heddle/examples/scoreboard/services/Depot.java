@@ -80,7 +80,7 @@ final class Depot {
                 .config("pekko.persistence.journal.plugin = jdbc-journal")
                 .clientsAsk(depot, (rng, client) -> new Add(Actors.typedRef(client)))
                 .eventually("parcels-leave", Duration.ofMinutes(2), s -> s.of(depot) == 0)
-                .check(Property.answersAreDurable())
+                .check(Property.repliesAreDurable())
                 .tolerates(Fault.CRASH, Fault.SERVICE);
     }
 }

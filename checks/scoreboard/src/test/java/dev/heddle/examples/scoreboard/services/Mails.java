@@ -50,12 +50,12 @@ final class Mails {
 
     static Scenario scenario(Setup setup) {
         int waitingOffers = setup.bug("one-offer", "only one offer may wait") ? 1 : 1000;
-        var broker = Scenario.standIn(Broker.class, () -> mail -> CompletableFuture.completedFuture(true));
+        var broker = Scenario.fake(Broker.class, () -> mail -> CompletableFuture.completedFuture(true));
         var spool = Actors.node("spool", n -> new Spool(n.use(broker), waitingOffers));
         return Scenario.of(spool)
                 .clientsSend(spool, rng -> new Mail(rng.number()))
-                .always("mails-are-accepted", s -> s.answers(Failed.class).isEmpty())
-                .check(Property.answersEachCommand(Duration.ofMinutes(1)))
+                .always("mails-are-accepted", s -> s.replies(Failed.class).isEmpty())
+                .check(Property.repliesToEachCommand(Duration.ofMinutes(1)))
                 .tolerates(Fault.SLOW_SERVICE);
     }
 }

@@ -129,7 +129,7 @@ final class Meters {
     static Scenario scenario(Setup setup) {
         boolean onlyNew = setup.bug("only-new", "a rebalance starts only the partitions that are new");
         var kafka = Kafka.at("kafka:9092").topic("readings", 2);
-        var store = Scenario.standIn(Store.class, MemoryStore::new);
+        var store = Scenario.fake(Store.class, MemoryStore::new);
         return Scenario.processes(2, () -> start(store.client(), onlyNew))
                 .uses(kafka)
                 .clientsSend(kafka.servers(),

@@ -72,7 +72,7 @@ final class Outbox {
 
     static Scenario scenario(Setup setup) {
         boolean deletesFirst = setup.bug("deletes-first", "an entry is deleted before it is published");
-        var backend = Scenario.standIn(Backend.class, MemoryBackend::new);
+        var backend = Scenario.fake(Backend.class, MemoryBackend::new);
         return Scenario.processes(1, () -> relay(backend.client(), deletesFirst))
                 .uses(backend)
                 .clientsSend(Responder.PATH, rng -> new Responder.Request(rng.number()))

@@ -40,7 +40,7 @@ final class Refunds {
 
     static Scenario scenario(Setup setup) {
         String lastPrefix = setup.bug("new-key", "the last attempt has a new key") ? "fallback-" : "refund-";
-        var gateway = Scenario.standIn(Gateway.class, MemoryGateway::new);
+        var gateway = Scenario.fake(Gateway.class, MemoryGateway::new);
         return Scenario.processes(1, () -> start(gateway.client(), lastPrefix))
                 .uses(gateway)
                 .clientsSend(Responder.PATH, rng -> new Responder.Request(rng.number()))

@@ -1,11 +1,11 @@
 package dev.heddle.examples.scoreboard.services;
 
 import dev.heddle.api.Fault;
-import dev.heddle.api.HttpAnswer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
-import dev.heddle.api.service.HttpService;
+import dev.heddle.api.http.HttpService;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -60,9 +60,9 @@ final class Things {
                         models.executor = thread-pool-executor
                         models.thread-pool-executor.fixed-pool-size = 4
                         """)
-                .uses(HttpService.of(SERVER, call -> new HttpAnswer(200, "a switch")))
+                .uses(HttpService.of(SERVER, call -> new HttpReply(200, "a switch")))
                 .clientsSend("/user/registry", rng -> new Create(rng.number(), rng.oneOf("lamp", "fan", "pump")))
-                .check(Property.answersEachCommand(Duration.ofMinutes(1)),
+                .check(Property.repliesToEachCommand(Duration.ofMinutes(1)),
                         Property.staysAvailable(Duration.ofMinutes(1)))
                 .tolerates(Fault.SERVICE, Fault.SLOW_SERVICE);
     }

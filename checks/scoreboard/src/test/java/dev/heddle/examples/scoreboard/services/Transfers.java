@@ -38,7 +38,7 @@ final class Transfers {
 
     static Scenario scenario(Setup setup) {
         boolean twoCalls = setup.bug("no-transaction", "the debit and the credit are separate transactions");
-        var bank = Scenario.standIn(Bank.class, MemoryBank::new);
+        var bank = Scenario.fake(Bank.class, MemoryBank::new);
         return Scenario.processes(1, () -> start(bank.client(), twoCalls))
                 .uses(bank)
                 .clientsSend(Responder.PATH, rng -> new Responder.Request(rng.number()))

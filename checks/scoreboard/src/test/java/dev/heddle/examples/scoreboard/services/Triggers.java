@@ -73,11 +73,11 @@ final class Triggers {
 
     static Scenario scenario(Setup setup) {
         boolean unlocked = setup.bug("unlocked", "the stages share no lock");
-        var ledger = Scenario.standIn(Ledger.class, () -> CompletableFuture::completedFuture);
+        var ledger = Scenario.fake(Ledger.class, () -> CompletableFuture::completedFuture);
         var trigger = Actors.node("trigger", n -> new Trigger(n.use(ledger), unlocked));
         return Scenario.of(trigger)
                 .clientsSend(trigger, rng -> new Submit(rng.number()))
-                .check(Property.answersEachCommand(Duration.ofMinutes(1)))
+                .check(Property.repliesToEachCommand(Duration.ofMinutes(1)))
                 .tolerates(Fault.SLOW_SERVICE);
     }
 }

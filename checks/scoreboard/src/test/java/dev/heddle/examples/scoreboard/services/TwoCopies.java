@@ -42,7 +42,7 @@ final class TwoCopies {
 
     static Scenario scenario(Setup setup) {
         boolean expectsEqual = setup.bug("expects-equal", "the start fails if the copies differ");
-        var acknowledged = Scenario.standIn(LongUnaryOperator.class, () -> {
+        var acknowledged = Scenario.fake(LongUnaryOperator.class, () -> {
             AtomicLong highest = new AtomicLong();
             return value -> highest.accumulateAndGet(value, Math::max);
         });

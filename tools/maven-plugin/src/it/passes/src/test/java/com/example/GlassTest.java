@@ -1,8 +1,12 @@
 package com.example;
 
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
 import dev.heddle.junit.HeddleTest;
 
 class GlassTest {
-    @HeddleTest(value = GlassScenario.class, executions = 50)
-    void neverSpills() {}
+    @HeddleTest(executions = 50, corpus = "src/test/schedules")
+    Scenario neverSpills(Setup setup) {
+        return new GlassScenario().glass(setup);
+    }
 }

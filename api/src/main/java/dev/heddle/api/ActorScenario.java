@@ -1,0 +1,33 @@
+package dev.heddle.api;
+
+import java.util.Arrays;
+import java.util.List;
+
+/** A scenario whose nodes are top-level actors of one actor system. Created by {@link Scenario#of}. */
+public final class ActorScenario extends ScenarioBuilder<ActorScenario> {
+    /** A property that can be checked if the nodes are actors. Every {@link Property} is one. */
+    public interface ActorProperty {}
+
+    ActorScenario(List<? extends NodeSpec<?>> nodes) {
+        super(nodes);
+    }
+
+    /**
+     * Lets messages take any time and timers fire at any time, for a protocol that must be right even then. By default,
+     * messages take the latencies of a network and timers fire when they are due.
+     */
+    public ActorScenario asynchronous() {
+        spec.asynchronous = true;
+        return this;
+    }
+
+    /** Adds ready-made properties, some of which need actors. */
+    public ActorScenario check(ActorProperty... properties) {
+        return check(Arrays.copyOf(properties, properties.length, Property[].class));
+    }
+
+    /** Adds properties that are checked only if the user selects them, some of which need actors. */
+    public ActorScenario checkOnRequest(ActorProperty... properties) {
+        return checkOnRequest(Arrays.copyOf(properties, properties.length, Property[].class));
+    }
+}

@@ -1,0 +1,25 @@
+package dev.heddle.api;
+
+import java.util.Locale;
+
+/** A kind of event whose frequency {@link Scenario#weight} sets. docs/faults.md and docs/network.md describe them. */
+public enum EventKind {
+    // Steps without a fault
+    DELIVER, TIMER, TASK, NEXT, HOLD, COMMAND, SPLIT_WRITE, JOIN_WRITES, CHUNK_RESPONSE, LOSE_DATAGRAM,
+    // Nodes
+    CRASH, POWER_LOSS, CRASH_POINT, POWER_LOSS_POINT, RECOVER, OUTAGE, SHUTDOWN, PAUSE, SCALE_OUT, UPGRADE, ROLL_BACK,
+    EXCEPTION, STORAGE, SKEW,
+    // Links and messages
+    CUT, SPLIT, HEAL, SEVER, RESET, CUT_OFF, DISCONNECT, DROP, DUPLICATE, CORRUPT, DELAY, TRICKLE,
+    // Connections and addresses
+    HANG, STALL_REPLY, LOSE_CONNECT, LOSE_CLOSE, BLACK_HOLE, FORGET_IDLE, NEW_ADDRESS, DNS,
+    // Services
+    SERVICE, FAIL_CALL, CUT_OFF_REPLY, CLOSE_ON_REUSE, SLOW_SERVICE, TRICKLE_REPLY, TOO_MANY_CONNECTIONS, ERROR_BEFORE,
+    ERROR_AFTER;
+
+    /** Returns the name on the command line, such as {@code roll-back}. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

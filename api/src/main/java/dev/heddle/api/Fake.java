@@ -1,0 +1,71 @@
+package dev.heddle.api;
+
+import dev.heddle.harness.failure.HookError;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fake for the client of an external service. Each call reaches the fake at once, and a result that is a
+ * {@code CompletionStage} or a Scala {@code Future} arrives later, as a separate event. With the fault {@code service},
+ * that result may fail although the call took effect. Created by {@link Scenario#fake}.
+ *
+ * @param <T> the interface through which actors call the service
+ */
+public final class Fake<T> implements Service.Embedded<T> {
+    /** The fakes that the running scenario method has created, or null outside of such a method. */
+    static final ThreadLocal<List<Fake<?>>> CREATED = new ThreadLocal<>();
+
+    private final Class<T> type;
+    private final Supplier<? extends T> factory;
+    private @Nullable ServiceContext context;
+    private @Nullable T instance;
+
+    Fake(Class<T> type, Supplier<? extends T> factory) {
+        if (!type.isInterface()) {
+            throw new IllegalArgumentException("a fake needs an interface, and " + type.getName()
+                    + " is a class; put an interface between the actors and the service");
+        }
+        this.type = type;
+        this.factory = Objects.requireNonNull(factory, "factory");
+        if (CREATED.get() != null) {
+            CREATED.get().add(this);
+        }
+    }
+
+    @Override
+    public void start(ServiceContext started) {
+        context = started;
+        instance = null;
+    }
+
+    /** Returns the fake of the current execution. */
+    @Override
+    public T state() {
+        if (instance == null) {
+            instance = Objects.requireNonNull(factory.get(), "the fake for " + type.getSimpleName());
+        }
+        return instance;
+    }
+
+    /** Returns the object to give to the application in place of the real client. */
+    public T client() {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> call(method, arguments)));
+    }
+
+    private @Nullable Object call(Method method, Object[] arguments) throws Throwable {
+        if (context == null) {
+            throw HookError.wrong(toString(), "is not a part of the scenario; add it with Scenario.uses");
+        }
+        return context.invoke(this, method, arguments);
+    }
+
+    @Override
+    public String toString() {
+        return type.getSimpleName();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.heddle.api;
+
+import com.grack.nanojson.JsonParser;
+import com.grack.nanojson.JsonParserException;
+import com.grack.nanojson.JsonWriter;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The bodies of HTTP messages as JSON. */
+final class JsonBodies {
+    private JsonBodies() {}
+
+    /** Implements {@code HttpReply.json}. */
+    static Object read(String body, Object[] path) {
+        Object value;
+        try {
+            value = JsonParser.any().from(body);
+        } catch (JsonParserException e) {
+            throw new AssertionError("the body is not JSON: " + body);
+        }
+        for (Object step : path) {
+            if (value instanceof Map<?, ?> members && members.containsKey(step)) {
+                value = members.get(step);
+            } else if (value instanceof List<?> items && step instanceof Integer i && i >= 0 && i < items.size()) {
+                value = items.get(i);
+            } else {
+                throw new AssertionError("the body has nothing at " + Arrays.toString(path) + ": " + body);
+            }
+        }
+        return value;
+    }
+
+    /** Returns the JSON of a map, a collection or a record. Other objects within them are written as strings. */
+    static String write(Object body) {
+        return JsonWriter.string(plain(body));
+    }
+
+    private static Object plain(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            Map<String, Object> members = new TreeMap<>();
+            map.forEach((name, member) -> members.put(String.valueOf(name), plain(member)));
+            return members;
+        } else if (value instanceof Collection<?> items) {
+            return items.stream().map(JsonBodies::plain).toList();
+        } else if (value instanceof Record) {
+            Map<String, Object> members = new LinkedHashMap<>();
+            for (RecordComponent component : value.getClass().getRecordComponents()) {
+                members.put(component.getName(), plain(Corruptions.value(component, value)));
+            }
+            return members;
+        }
+        return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
+    }
+}

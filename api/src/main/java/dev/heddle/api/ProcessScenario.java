@@ -1,0 +1,120 @@
+package dev.heddle.api;
+
+import dev.heddle.api.PropertySpec.Simple;
+import dev.heddle.api.ScenarioSpec.CommandSpec;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** A scenario whose nodes are processes. Created by {@link Scenario#processes} and {@code Actors.cluster}. */
+public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
+    /** A property that can be checked if the nodes are processes. Every {@link Property} is one. */
+    public interface ProcessProperty {}
+
+    ProcessScenario(List<? extends NodeSpec<?>> nodes) {
+        super(nodes);
+    }
+
+    /** Adds services that the nodes call, such as an {@code HttpService}, {@code Postgres} or {@code Kafka}. */
+    public ProcessScenario uses(Service<?>... services) {
+        return addServices(services);
+    }
+
+    /** Adds {@linkplain Scenario#server servers}. */
+    @Experimental
+    public ProcessScenario uses(ProcessSpec... servers) {
+        Stream.of(servers).forEach(spec::addServer);
+        return this;
+    }
+
+    /**
+     * Tests a rolling upgrade. All processes but the servers begin with an old version, and restart one after another
+     * with their own main method, which is the new version. Files and journals stay. Some executions roll back, unless
+     * {@code weight(EventKind.ROLL_BACK, 0)} is set. {@link ProcessSpec#upgradesFrom} overrides this for one process.
+     */
+    @Experimental
+    public ProcessScenario upgradesFrom(Program old) {
+        spec.old = Objects.requireNonNull(old, "old");
+        return this;
+    }
+
+    /**
+     * Runs Akka's own transport, Artery, on the simulated TCP. It is slower than Heddle's transport, and its traces do
+     * not show messages. Use it to confirm a failure.
+     */
+    public ProcessScenario realRemoting() {
+        spec.realRemoting = true;
+        return this;
+    }
+
+    /** Lets clients send commands to the actor at a path, such as {@code /user/shop}. */
+    public ProcessScenario clientsSend(String path, Commands.Generator... messages) {
+        return clientsSend(actorsAt(path), messages);
+    }
+
+    /** Lets clients send commands with a reply address to the actor with a path in any process. */
+    public ProcessScenario clientsAsk(String path, Commands.AskGenerator... messages) {
+        return clientsAsk(actorsAt(path), messages);
+    }
+
+    private List<? extends NodeSpec<?>> actorsAt(String path) {
+        return spec.application().stream().map(node -> node.child(path)).toList();
+    }
+
+    /**
+     * Adds a client that is code, on a machine of its own. The search starts it at random times, and several of its
+     * {@linkplain Session sessions} may overlap.
+     *
+     * <p>An {@link AssertionError} violates {@code client-assertions}. So does an exception before the first fault;
+     * after a fault, an exception only ends the session.
+     *
+     * @param name the name of the machine
+     */
+    public ProcessScenario client(String name, Session.Code code) {
+        if (name.matches("c[0-9]+")) {
+            throw new IllegalArgumentException("the name '" + name + "' is reserved; give the client another one");
+        } else if (!spec.properties.contains(Simple.CLIENT_ASSERTIONS)) {
+            spec.properties.add(Simple.CLIENT_ASSERTIONS);
+        }
+        ProcessSpec machine = new ProcessSpec(name).with(settings -> {
+            settings.server = true;
+            settings.client = Objects.requireNonNull(code, "code");
+        });
+        spec.addServer(machine);
+        spec.commands.add(new CommandSpec(List.of(machine), null));
+        return this;
+    }
+
+    /**
+     * Sets the share of the faults that all servers get together; 0.1 by default. A fault of a link between the
+     * application and a server counts as the application's. Servers get no injected exceptions and no disk errors.
+     *
+     * @param share from 0 (never) to 1
+     */
+    @Experimental
+    public ProcessScenario serverFaults(double share) {
+        spec.serverFaults = share;
+        return this;
+    }
+
+    /**
+     * Lets servers lose power. By default they are only killed, because many acknowledge data that they have not forced
+     * to disk.
+     */
+    @Experimental
+    public ProcessScenario serversLosePower() {
+        spec.serversLosePower = true;
+        return this;
+    }
+
+    /** Adds ready-made properties, some of which need processes. */
+    public ProcessScenario check(ProcessProperty... properties) {
+        return check(Arrays.copyOf(properties, properties.length, Property[].class));
+    }
+
+    /** Adds properties that are checked only if the user selects them, some of which need processes. */
+    public ProcessScenario checkOnRequest(ProcessProperty... properties) {
+        return checkOnRequest(Arrays.copyOf(properties, properties.length, Property[].class));
+    }
+}

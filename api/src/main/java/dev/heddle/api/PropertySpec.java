@@ -1,0 +1,99 @@
+package dev.heddle.api;
+
+import java.time.Duration;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The descriptions of properties. They are public only for Heddle itself; scenarios use {@link Property}. */
+@Experimental
+public final class PropertySpec {
+    private PropertySpec() {}
+
+    /** The properties without parameters. */
+    public enum Simple implements Property {
+        CLIENT_ASSERTIONS, REPLIES_TO_EACH_COMMAND, NO_DEAD_LETTERS, NO_UNHANDLED_MESSAGES, REPLIES_ARE_DURABLE,
+        STATE_SURVIVES_RESTART
+    }
+
+    /**
+     * A condition on the states of the nodes.
+     *
+     * @param monitor creates the monitor state of an execution; null if the condition has none
+     */
+    public record Condition(@Nullable Supplier<?> monitor, BiPredicate<Object, States> test) {
+        Condition(Predicate<States> test) {
+            this(null, (none, states) -> test.test(states));
+        }
+
+        @SuppressWarnings("unchecked")
+        static <M> Condition of(Supplier<M> monitor, BiPredicate<M, States> test) {
+            return new Condition(monitor, (BiPredicate<Object, States>) test);
+        }
+    }
+
+    /** A property with a deadline, for which executions get a recovery phase. */
+    public record Within(Duration deadline, Property property) implements Property {
+        public Within {
+            ScenarioSpec.deadline("within", deadline);
+        }
+    }
+
+    public record Always(String id, Condition condition) implements Property {}
+
+    public record Eventually(String id, Condition condition) implements Property {}
+
+    public record Sometimes(String id, Predicate<States> situation) implements Property {}
+
+    public record RepliesAgain(BiFunction<RandomSource, Client, ?> probe) implements Property {}
+
+    /** @param serves null if every reply counts that is not an error */
+    public record Available(Duration limit, @Nullable Predicate<Object> serves) implements Property {}
+
+    public record CommandsSurvive(ReadBack.Acknowledgements acknowledgements) implements Property {}
+
+    public record LeakLimit(int allowed) implements Property {}
+
+    /** A sequential model with its options, which are null unless the scenario has set them. */
+    public static final class Model<S> implements Property.Linearizable {
+        public final S initial;
+        public final SequentialModel<S> steps;
+        public @Nullable Predicate<Object> refusal;
+        public @Nullable Predicate<Object> unknown;
+        public @Nullable Predicate<Object> reads;
+        public @Nullable Integer bound;
+        public boolean repetitions;
+
+        Model(S initial, SequentialModel<S> steps) {
+            this.initial = initial;
+            this.steps = steps;
+        }
+
+        @Override
+        public Linearizable withReplies(Predicate<Object> isRefusal, Predicate<Object> isUnknown) {
+            refusal = isRefusal;
+            unknown = isUnknown;
+            return this;
+        }
+
+        @Override
+        public Linearizable withReads(Predicate<Object> isRead) {
+            reads = isRead;
+            return this;
+        }
+
+        @Override
+        public Linearizable withRepetitions() {
+            repetitions = true;
+            return this;
+        }
+
+        @Override
+        public Linearizable withBound(int applications) {
+            bound = applications;
+            return this;
+        }
+    }
+}

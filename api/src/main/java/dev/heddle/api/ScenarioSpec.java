@@ -1,0 +1,159 @@
+package dev.heddle.api;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The description that a {@link Scenario} collects. It is public only so that Heddle can read it; scenarios do not use
+ * it. A field is null if the scenario has not set it.
+ */
+@Experimental
+public final class ScenarioSpec {
+    public final List<Service<?>> services = new ArrayList<>();
+    public final List<CommandSpec> commands = new ArrayList<>();
+    public final List<Commands> customCommands = new ArrayList<>();
+    public final List<Class<?>> commandClasses = new ArrayList<>();
+    public final List<Property> properties = new ArrayList<>();
+    /** The properties that are checked only on request. */
+    public final List<Property> optional = new ArrayList<>();
+    /** The ids of the properties that are switched off. */
+    public final List<String> skipped = new ArrayList<>();
+    public final Set<Fault> faults = EnumSet.noneOf(Fault.class);
+    public final Map<EventKind, Double> weights = new EnumMap<>(EventKind.class);
+    /** The settings in HOCON, of which each overrides those before it. */
+    public final List<String> configs = new ArrayList<>();
+    public Function<Object, List<Object>> corruptions = Corruptions::ofRecord;
+    public Duration recovery = Duration.ZERO;
+    public int clients = 2;
+    /** True if all nodes run the same code with the same settings, so that they cannot choose their own addresses. */
+    public boolean identicalNodes;
+    public boolean realRemoting;
+    public boolean asynchronous;
+    public boolean serversLosePower;
+    /** Starts a process in place of its main method, and returns the receiver of its commands. */
+    public @Nullable Supplier<Object> launcher;
+    /** The old version of the application's processes that name none of their own. */
+    public @Nullable Program old;
+    public @Nullable Integer maxCommands;
+    public @Nullable Integer rounds;
+    public @Nullable Duration runsFor;
+    public @Nullable Duration maxClockSkew;
+    public @Nullable Instant beginsAt;
+    public @Nullable Double serverFaults;
+    public @Nullable Double recoveryShare;
+    public @Nullable Predicate<States> ready;
+    public @Nullable Function<Object, String> messageText;
+    private List<NodeSpec<?>> specs = List.of();
+    private List<String> names = List.of();
+
+    /**
+     * A kind of command that clients send.
+     *
+     * @param generator null if the command starts a session on a client's machine
+     */
+    @Experimental
+    public record CommandSpec(List<NodeSpec<?>> receivers, Commands.@Nullable AskGenerator generator) {}
+
+    ScenarioSpec(List<? extends NodeSpec<?>> nodes) {
+        setNodes(nodes);
+    }
+
+    public static ScenarioSpec of(Scenario scenario) {
+        return ((ScenarioBuilder<?>) scenario).spec;
+    }
+
+    /** Calls a scenario method, and adds the fakes that it creates to the description of its scenario. */
+    public static ScenarioSpec ofMethod(Supplier<Scenario> method) {
+        Fake.CREATED.set(new ArrayList<>());
+        try {
+            ScenarioSpec spec = of(method.get());
+            spec.services.addAll(Fake.CREATED.get());
+            return spec;
+        } finally {
+            Fake.CREATED.remove();
+        }
+    }
+
+    /** Returns the nodes, in the order in which they start. */
+    public List<NodeSpec<?>> nodes() {
+        return specs;
+    }
+
+    public List<String> nodeNames() {
+        return names;
+    }
+
+    public static ProcessSpec.Settings settingsOf(NodeSpec<?> process) {
+        return ((ProcessSpec) process).settings;
+    }
+
+    public static boolean isServer(NodeSpec<?> node) {
+        return node instanceof ProcessSpec process && process.settings.server;
+    }
+
+    /** Checks and sets the nodes. Servers come last, so that the application's nodes keep their numbers. */
+    private void setNodes(List<? extends NodeSpec<?>> nodes) {
+        if (nodes.isEmpty()) {
+            throw new IllegalArgumentException("a scenario needs at least one node: Scenario.of(node(…), …)");
+        }
+        Set<String> seen = new HashSet<>();
+        for (NodeSpec<?> node : nodes) {
+            if (node == null) {
+                throw new IllegalArgumentException("a node of the scenario is null; create it before Scenario.of(…)");
+            } else if (!seen.add(node.name())) {
+                throw new IllegalArgumentException("two nodes are named '" + node.name() + "'; give each its own name");
+            }
+        }
+        specs = List.copyOf(nodes.stream().sorted(Comparator.comparing(ScenarioSpec::isServer)).toList());
+        names = specs.stream().map(NodeSpec::name).toList();
+    }
+
+    void addServer(ProcessSpec server) {
+        if (!isServer(server)) {
+            throw new IllegalArgumentException("'" + server + "' is not a server; create it with Scenario.server(…),"
+                    + " or pass it to Scenario.processes(…)");
+        }
+        InetSocketAddress address = settingsOf(server).service;
+        if (address != null && specs.stream().anyMatch(other -> address.equals(settingsOf(other).service))) {
+            throw new IllegalArgumentException("two services have the address " + address.getHostString() + ":"
+                    + address.getPort() + "; let one service handle all its paths or databases");
+        }
+        setNodes(Stream.concat(specs.stream(), Stream.of(server.distinctFrom(names))).toList());
+    }
+
+    /** Returns the nodes that are not servers. */
+    List<NodeSpec<?>> application() {
+        return specs.stream().filter(node -> !isServer(node)).toList();
+    }
+
+    @SafeVarargs
+    static List<NodeSpec<?>> concat(List<? extends NodeSpec<?>> first, List<? extends NodeSpec<?>>... more) {
+        List<NodeSpec<?>> all = new ArrayList<>(first);
+        for (List<? extends NodeSpec<?>> others : more) {
+            all.addAll(others);
+        }
+        return all;
+    }
+
+    /** Returns the length of a recovery phase, or throws if it is negative or too long. */
+    static Duration deadline(String name, Duration length) {
+        if (length.isNegative() || length.toMillis() > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(name + " must lie between 0 and 2^31 ms, was " + length);
+        }
+        return length;
+    }
+}

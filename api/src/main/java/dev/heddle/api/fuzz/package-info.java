@@ -1,0 +1,2 @@
+/** The settings of a search that a test starts with {@code Heddle.fuzz}. */
+package dev.heddle.api.fuzz;

@@ -1,2 +1,0 @@
-/** Converts client commands to and from editable text in schedules. */
-package dev.heddle.api.internal.command;

@@ -1,0 +1,99 @@
+package dev.heddle.api.http;
+
+import dev.heddle.harness.delivery.Impairment;
+import dev.heddle.harness.delivery.Impairments.Hit;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.jvm.net.Connection;
+import dev.heddle.jvm.tls.TlsServerStream;
+import dev.heddle.system.http.HttpMessage;
+import dev.heddle.system.http.HttpParser;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+
+/** The requests of one connection to an HTTP service, which are handled one after the other. */
+final class HttpExchanges {
+    private final HttpParser parser = new HttpParser(false);
+    private final Connection connection;
+    /** Null for a connection without TLS. */
+    private final TlsServerStream tls;
+    private final UnaryOperator<HttpMessage> handler;
+    private boolean busy;
+    private boolean reused;
+
+    /** @param context null for a connection without TLS */
+    HttpExchanges(Connection connection, SSLContext context, UnaryOperator<HttpMessage> handler) {
+        this.connection = connection;
+        this.handler = handler;
+        tls = context == null ? null : new TlsServerStream(context, connection::writeAll);
+        connection.carryOut(impairment -> reused || impairment != Impairment.CLOSE_ON_REUSE);
+    }
+
+    void read() {
+        try {
+            parser.add(tls == null ? connection.takeBytes() : tls.decrypt(connection.takeBytes()));
+        } catch (SSLException e) {
+            StepNotes.note(Note.Kind.LOSS, () -> Clause.of("rejects a TLS connection: %s", e.getMessage()));
+            connection.abort();
+            return;
+        }
+        HttpMessage request = busy ? null : parser.next();
+        if (request != null) {
+            handle(request, connection.takeImpairment());
+        } else if (!busy && (connection.hasInputEnded() || tls != null && tls.hasInputEnded())) {
+            connection.close();
+        }
+    }
+
+    /** @param hit null unless the request is impaired */
+    private void handle(HttpMessage request, Hit hit) {
+        Impairment impairment = hit == null ? null : hit.impairment();
+        if (impairment == Impairment.CLOSE_ON_REUSE) {
+            connection.close();
+            return;
+        } else if (tls != null) {
+            StepNotes.note(Note.Kind.EVENT,
+                    () -> Clause.of("gets %s from %s", request.word(0) + " " + request.word(1), connection.peerNode()));
+        }
+        busy = true;
+        reused = true;
+        HttpMessage response = impairment == Impairment.ERROR_BEFORE ? error(hit) : handler.apply(request);
+        busy = false;
+        if (response == null) {
+            connection.abort();
+        } else {
+            send(impairment == Impairment.ERROR_AFTER ? error(hit) : response, request,
+                    impairment == Impairment.CHUNK_RESPONSE);
+            read();
+        }
+    }
+
+    /** Returns the response of a proxy in front of the service. */
+    private static HttpMessage error(Hit hit) {
+        return HttpMessage.of("HTTP/1.1 " + hit.amount() + " ", Map.of("Retry-After", "1"), "try again later");
+    }
+
+    private void send(HttpMessage response, HttpMessage request, boolean inChunks) {
+        List<byte[]> writes = request.word(0).equals("HEAD") ? List.of(response.head())
+                : inChunks && response.body().length > 0 && request.firstLine().endsWith("1.1") ? response.chunks()
+                        : List.of(response.bytes());
+        String status = "HTTP " + response.word(1);
+        try {
+            for (byte[] bytes : writes) {
+                connection.writeAll(tls == null ? bytes : tls.encrypt(bytes), tls == null ? null : status);
+            }
+        } catch (SSLException e) {
+            connection.abort();
+        }
+        if (tls != null) {
+            StepNotes.note(Note.Kind.EVENT, () -> Clause.send(status, connection.peerNode()));
+        }
+        if ("close".equalsIgnoreCase(request.headers().get("Connection")) || request.firstLine().endsWith("1.0")) {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Simulated HTTP servers that the application calls. */
+package dev.heddle.api.http;

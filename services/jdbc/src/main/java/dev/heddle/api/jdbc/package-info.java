@@ -1,0 +1,2 @@
+/** An embedded H2 as a service of a scenario. */
+package dev.heddle.api.jdbc;

@@ -1,0 +1,107 @@
+package dev.heddle.jdbc;
+
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.system.reflection.Internals;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A proxy that makes a connection to an embedded database, or one of its statements, behave like one over a network.
+ * The calling thread waits while each command and its answer are on their way, and either can be lost.
+ */
+final class RemoteJdbc implements InvocationHandler {
+
+    private final RemoteSession session;
+    private final Object real;
+    /** The proxy that has created this statement, or null if this is a connection. */
+    private final Object connection;
+    /** The text of a prepared statement, or an empty text. */
+    private final String prepared;
+    /** The texts and integers among the parameters that were set since the last execution; only for stories. */
+    private final List<String> values = new ArrayList<>();
+
+    private RemoteJdbc(RemoteSession session, Object real, Object connection, String prepared) {
+        this.session = session;
+        this.real = real;
+        this.connection = connection;
+        this.prepared = prepared;
+    }
+
+    static Connection of(RemoteSession session) {
+        return new RemoteJdbc(session, session.server, null, "").proxy(Connection.class);
+    }
+
+    private <T> T proxy(Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(RemoteJdbc.class.getClassLoader(), new Class<?>[] {type}, this));
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        try {
+            return forward(proxy, method, arguments);
+        } catch (SQLException e) {
+            throw session.explained(e);
+        }
+    }
+
+    private Object forward(Object proxy, Method method, Object[] arguments) throws Throwable {
+        String name = method.getName();
+        if (name.equals("equals")) {
+            return proxy == arguments[0];
+        } else if (name.equals("getConnection")) {
+            return connection;
+        } else if (name.equals("unwrap") && ((Class<?>) arguments[0]).isInstance(proxy)) {
+            return proxy;
+        } else if (name.equals("setAutoCommit") && (Boolean) arguments[0] && session.isInTransaction()) {
+            ((Connection) proxy).commit();
+        }
+        if (StepNotes.current() != null && !prepared.isEmpty() && name.startsWith("set") && arguments.length > 1
+                && !name.equals("setNull")) {
+            remember(arguments[1]);
+        }
+        String sql = arguments != null && arguments[0] instanceof String given ? given : prepared;
+        if (name.startsWith("execute") || name.equals("commit") || name.equals("rollback")) {
+            return exchange(method, arguments, SqlText.summary(sql.isEmpty() ? name : sql));
+        }
+        Object result = Internals.call(method, real, arguments);
+        return result instanceof Statement && method.getReturnType().isInterface()
+                ? new RemoteJdbc(session, result, proxy, sql).proxy(method.getReturnType())
+                : result;
+    }
+
+    private Object exchange(Method method, Object[] arguments, String command) throws Throwable {
+        Clause shown =
+                values.isEmpty() ? Clause.NONE : Clause.of(" with (%s)", Excerpt.ofValue(String.join(", ", values)));
+        values.clear();
+        session.send(command);
+        Object result = Internals.call(method, real, arguments);
+        note(command, shown);
+        session.receive(command);
+        return result;
+    }
+
+    /** Tells stories of a statement that has run, so that they can lead from a query to the writes before it. */
+    private static void note(String summary, Clause shownValues) {
+        StepNotes notes = StepNotes.current();
+        if (notes != null) {
+            notes.add(summary.startsWith("select") ? Note.Kind.READ : Note.Kind.ACTION,
+                    Clause.of("runs \"%s\"%s", summary, shownValues),
+                    summary.contains(" ") ? Note.TABLE + summary.replaceAll(".* ", "") : "");
+        }
+    }
+
+    private void remember(Object parameter) {
+        if (parameter instanceof String || parameter instanceof Integer || parameter instanceof Long) {
+            values.add(parameter.toString());
+        }
+    }
+}

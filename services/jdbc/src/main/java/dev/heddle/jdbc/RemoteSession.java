@@ -1,0 +1,67 @@
+package dev.heddle.jdbc;
+
+import dev.heddle.api.ServiceContext;
+import dev.heddle.harness.event.TaskKind;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.util.concurrent.CompletionException;
+
+/** The connection from a node to its session in the embedded database. It breaks if a message is lost. */
+final class RemoteSession {
+
+    /** The SQLSTATE of a broken connection. */
+    private static final String CONNECTION_FAILURE = "08006";
+
+    final Connection server;
+    /** Closes the connection and rolls its transaction back, even in the middle of a statement. */
+    private final Runnable abort;
+    private final ServiceContext network;
+    private boolean inTransaction;
+    /** The exception that has broken the connection, or null. */
+    private SQLException failure;
+
+    RemoteSession(Connection server, Runnable abort, ServiceContext network) {
+        this.server = server;
+        this.abort = abort;
+        this.network = network;
+    }
+
+    /** Waits until a command has reached the database. */
+    void send(String command) throws SQLException {
+        await(TaskKind.SQL.label(command));
+        inTransaction = !server.getAutoCommit() && !command.matches("commit|rollback");
+    }
+
+    /** Waits until the result of a command has reached the node. */
+    void receive(String command) throws SQLException {
+        await(TaskKind.SQL_RESULT.label(command));
+    }
+
+    boolean isInTransaction() {
+        return inTransaction;
+    }
+
+    /** Returns the exception for a call that H2 has failed. On a broken connection, it names the original cause. */
+    SQLException explained(SQLException thrown) {
+        return failure == null || failure == thrown
+                ? thrown
+                : new SQLNonTransientConnectionException("the connection is closed", CONNECTION_FAILURE, failure);
+    }
+
+    private void await(String text) throws SQLException {
+        try {
+            network.transmit(text).toCompletableFuture().join();
+        } catch (CompletionException lost) {
+            throw broken("the connection to the database is broken", lost.getCause());
+        }
+    }
+
+    /** Ends the session, and returns the exception that its node gets. */
+    SQLException broken(String message, Throwable cause) {
+        inTransaction = false;
+        abort.run();
+        failure = new SQLNonTransientConnectionException(message, CONNECTION_FAILURE, cause);
+        return failure;
+    }
+}

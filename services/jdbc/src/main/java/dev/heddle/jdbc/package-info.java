@@ -1,0 +1,2 @@
+/** JDBC connections to an embedded database, with the simulated network in between. */
+package dev.heddle.jdbc;

@@ -1,0 +1,115 @@
+package dev.heddle.system.codec;
+
+import dev.heddle.harness.schedule.Escapes;
+import dev.heddle.harness.secret.Secrets;
+import dev.heddle.system.reflection.Scala;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/** Writes one command. Omits class names that follow from the declared type. */
+final class CommandWriter {
+    private static final List<Class<?>> ORDERED = List.of(SortedSet.class, LinkedHashSet.class, EnumSet.class,
+            SortedMap.class, LinkedHashMap.class, EnumMap.class);
+
+    private final ClassNames names;
+    private final Addresses addresses;
+    private final Map<Class<?>, Object> written = new HashMap<>();
+
+    CommandWriter(ClassNames names, Addresses addresses) {
+        this.names = names;
+        this.addresses = addresses;
+    }
+
+    /** Returns the address of this type in the written command, or null. */
+    Object address(Class<?> type) {
+        return written.get(type);
+    }
+
+    /** @throws IllegalArgumentException if a part of the value has no text */
+    String write(Object value, Type declared) {
+        if (value == null) {
+            return "null";
+        } else if (value instanceof String text) {
+            return Expression.quote(text);
+        }
+        Class<?> type = value.getClass();
+        Class<?> declaredClass = Types.boxed(declared);
+        Class<?> address = addresses.typeOf(value);
+        if (Values.hasFactory(type)) {
+            String literal = type == declaredClass ? word(value) : Values.literal(value);
+            return literal == null ? names.of(type) + "[" + word(value) + "]" : literal;
+        } else if (address != null) {
+            written.put(address, value);
+            return addresses.typeFor(declaredClass) == address ? "client" : address.getName() + "[client]";
+        } else if (value instanceof Enum<?> constant) {
+            Class<?> owner = constant.getDeclaringClass();
+            return (owner == declaredClass ? "" : names.of(owner) + ".") + constant.name();
+        } else if (type.getName().contains("$$anon$") && Scala.isA(type, Values.PRODUCT)) {
+            // A constant of an enum in Scala 3.
+            return names.of(type.getSuperclass()) + "." + Scala.call(value, "productPrefix");
+        } else if (value instanceof Optional<?> optional) {
+            return optional.map(content -> "Optional[" + write(content, Types.element(declared, 0)) + "]")
+                    .orElse("Optional.empty");
+        }
+        List<Object> elements = Values.elements(value);
+        return elements == null ? object(value) : collection(value, elements, declared);
+    }
+
+    private static String word(Object value) {
+        String text = value.toString();
+        boolean plain = Expression.wordEnd(text, 0) == text.length() && Escapes.escape(text).equals(text);
+        return plain ? text : Expression.quote(text);
+    }
+
+    private String collection(Object value, List<Object> elements, Type declared) {
+        boolean scala = Scala.isA(value.getClass(), Values.ITERABLE);
+        boolean map = value instanceof Map || Scala.isA(value.getClass(), Values.MAP);
+        boolean set = value instanceof Set || Scala.isA(value.getClass(), Values.SET);
+        Class<?> named = Values.named(value, Types.boxed(declared));
+        Stream<String> texts = elements.stream().map(element -> map && element instanceof Map.Entry<?, ?> entry
+                ? write(entry.getKey(), Types.element(declared, 0)) + (scala ? " -> " : "=")
+                        + write(entry.getValue(), Types.element(declared, 1))
+                : write(element, Types.element(declared, 0)));
+        boolean ordered = !map && !set || !scala && ORDERED.stream().anyMatch(type -> type.isInstance(value));
+        return (named == null ? "" : names.of(named)) + (scala ? "(" : map ? "{" : "[")
+                + String.join(", ", (ordered ? texts : texts.sorted()).toList()) + (scala ? ")" : map ? "}" : "]");
+    }
+
+    private String object(Object value) {
+        if (ClassNames.singleton(value.getClass()) == value) {
+            return names.of(value.getClass());
+        }
+        String constant = ClassNames.nameOfConstant(value);
+        if (constant != null) {
+            return names.of(value.getClass()) + "." + constant;
+        }
+        ObjectShape shape = ObjectShape.of(value.getClass());
+        String name = names.of(shape.type);
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < shape.names.size(); i++) {
+            try {
+                String text = write(shape.value(value, i), shape.types.get(i));
+                // A secret needs its key, or it would not be masked.
+                boolean bare = shape.isCaseClass() && !Secrets.isSecret(shape.names.get(i), text);
+                texts.add(bare ? text : shape.names.get(i) + "=" + text);
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(name + "." + shape.names.get(i) + ": " + e.getMessage(), e);
+            }
+        }
+        return shape.isCaseClass() ? name + "(" + String.join(",", texts) + ")"
+                : shape.type.isRecord() ? name + "[" + String.join(", ", texts) + "]"
+                        : texts.isEmpty() ? name : name + "{" + String.join(", ", texts) + "}";
+    }
+}

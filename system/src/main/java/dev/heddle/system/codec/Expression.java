@@ -1,0 +1,136 @@
+package dev.heddle.system.codec;
+
+import dev.heddle.harness.schedule.Escapes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The syntax tree of a value: {@code word}, {@code "text"}, or {@code Name[parts]} with any kind of brackets.
+ *
+ * @param column the 1-based position in the text
+ * @param key the value before {@code =} or {@code ->}, or null
+ * @param word the name, without its quotes; may be empty before brackets
+ * @param parts the values in brackets, or null if there are no brackets
+ */
+record Expression(int column, Expression key, boolean quoted, String word, List<Expression> parts) {
+    private static final String OPEN = "[({";
+    private static final String CLOSE = "])}";
+
+    static Expression parse(String text) {
+        Parser parser = new Parser(text);
+        Expression value = parser.value(null);
+        if (parser.at < text.length()) {
+            throw parser.expected("the end of the command");
+        }
+        return value;
+    }
+
+    /** Returns the end index of the word that begins at {@code start}. */
+    static int wordEnd(String text, int start) {
+        int end = start;
+        while (end < text.length() && text.charAt(end) > ' ' && "[](){},=\"".indexOf(text.charAt(end)) < 0) {
+            end++;
+        }
+        return end;
+    }
+
+    static boolean isBracket(char c) {
+        return OPEN.indexOf(c) >= 0;
+    }
+
+    static String quote(String text) {
+        // Between the quotes, spaces at the ends need no escapes.
+        String escaped = Escapes.escape('"' + text + '"');
+        return '"' + escaped.substring(1, escaped.length() - 1).replace("\"", "\\\"") + '"';
+    }
+
+    IllegalArgumentException error(String message) {
+        return new IllegalArgumentException("column " + column + ": " + message);
+    }
+
+    /** Calls the supplier, and adds the column to any {@code IllegalArgumentException}. */
+    <T> T locate(Supplier<T> result) {
+        try {
+            return result.get();
+        } catch (IllegalArgumentException e) {
+            throw error(e.getMessage());
+        }
+    }
+
+    private static final class Parser {
+        private final String text;
+        private int at;
+
+        Parser(String text) {
+            this.text = text;
+        }
+
+        /** Reads a value and the spaces around it. */
+        Expression value(Expression key) {
+            skipSpaces();
+            int start = at;
+            boolean quoted = skip("\"");
+            String word = quoted ? quoted() : text.substring(at, at = wordEnd(text, at));
+            List<Expression> parts = null;
+            if (!quoted && isBracket(peek())) {
+                parts = parts(CLOSE.charAt(OPEN.indexOf(text.charAt(at++))));
+            } else if (!quoted && word.isEmpty()) {
+                throw expected("a value");
+            }
+            skipSpaces();
+            return new Expression(start + 1, key, quoted, word, parts);
+        }
+
+        private List<Expression> parts(char close) {
+            List<Expression> parts = new ArrayList<>();
+            skipSpaces();
+            while (peek() != close) {
+                if (!parts.isEmpty() && !skip(",")) {
+                    throw expected("',' or '" + close + "'");
+                }
+                Expression first = value(null);
+                parts.add(skip("=") || skip("->") ? value(first) : first);
+            }
+            at++;
+            return parts;
+        }
+
+        private String quoted() {
+            Expression string = new Expression(at, null, true, "", null);
+            StringBuilder escaped = new StringBuilder();
+            while (!skip("\"")) {
+                if (at == text.length()) {
+                    throw string.error("the string has no closing quote");
+                }
+                if (skip("\\\"")) {
+                    escaped.append('"');
+                } else {
+                    escaped.append(text, at, at += text.startsWith("\\\\", at) ? 2 : 1);
+                }
+            }
+            return string.locate(() -> Escapes.unescape(escaped.toString()));
+        }
+
+        private void skipSpaces() {
+            while (peek() == ' ') {
+                at++;
+            }
+        }
+
+        private boolean skip(String token) {
+            boolean found = text.startsWith(token, at);
+            at += found ? token.length() : 0;
+            return found;
+        }
+
+        private char peek() {
+            return at < text.length() ? text.charAt(at) : '\0';
+        }
+
+        private IllegalArgumentException expected(String what) {
+            String found = at == text.length() ? "" : ", but found '" + text.substring(at) + "'";
+            return new IllegalArgumentException("column " + (at + 1) + ": expected " + what + found);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Converts client commands to and from editable text in schedules. */
+package dev.heddle.system.codec;

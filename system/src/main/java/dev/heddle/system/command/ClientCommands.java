@@ -1,0 +1,188 @@
+package dev.heddle.system.command;
+
+import dev.heddle.api.Client;
+import dev.heddle.api.Commands;
+import dev.heddle.api.HttpReply;
+import dev.heddle.api.NodeSpec;
+import dev.heddle.api.RandomSource;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.strategy.Workload;
+import dev.heddle.system.codec.Addresses;
+import dev.heddle.system.codec.CommandText;
+import dev.heddle.system.codec.Translation;
+import dev.heddle.system.reflection.Hooks;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The commands that the clients of a scenario send. */
+public final class ClientCommands {
+    /** The end of the text of an answer that does not fit the scenario's class of the same name. */
+    private static final String MISFIT = " (of another version)";
+
+    private final List<CommandSource> sources = new ArrayList<>();
+    private final List<Class<?>> allowed = new ArrayList<>();
+    private BiFunction<RandomSource, Client, ?> probe;
+    /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
+    private Commands commands;
+    private final SessionCalls calls = new SessionCalls();
+    private Client nobody;
+    private CommandText copies;
+
+    /** Adds a kind of command that clients send to the nodes in {@code to}. */
+    public void add(List<String> nodes, List<? extends NodeSpec<?>> to, BiFunction<RandomSource, Client, ?> message) {
+        requireOneSource(commands == null);
+        for (NodeSpec<?> node : to) {
+            if (!nodes.contains(node.name())) {
+                throw new IllegalArgumentException("clients send commands to '" + node.name()
+                        + "', which is not a node of the scenario; add it to Scenario.of(…)");
+            }
+        }
+        Function<NodeSpec<?>, String> path = node -> node instanceof NodeSpec.Child<?> child ? child.path() : "";
+        to.stream().collect(Collectors.groupingBy(path, LinkedHashMap::new, Collectors.toList()))
+                .forEach((receiver, group) -> sources.add(
+                        new CommandSource(group.stream().map(NodeSpec::name).toList(), receiver, message)));
+    }
+
+    /** Allows classes in commands, beside those that {@link CommandClasses} learns. */
+    public void allow(List<Class<?>> classes) {
+        allowed.addAll(classes);
+    }
+
+    /** Sets a custom {@link Commands} implementation. */
+    public void own(Commands value) {
+        requireOneSource(commands == null && sources.isEmpty() && probe == null);
+        commands = value;
+    }
+
+    private static void requireOneSource(boolean alone) {
+        if (!alone) {
+            throw new IllegalArgumentException("commands(…) must be the only source of commands; call it once, and"
+                    + " remove clientsSend, clientsAsk and repliesAgain");
+        }
+    }
+
+    /** Sets a command that a healthy system answers. */
+    public void probe(BiFunction<RandomSource, Client, ?> command) {
+        requireOneSource(commands == null);
+        if (probe != null) {
+            throw new IllegalArgumentException("repliesAgain is called twice; a scenario can have only one probe");
+        }
+        probe = command;
+    }
+
+    /** Completes the commands, once the scenario is defined and its actor library is known. */
+    public void complete(ClassLoader loader, Addresses addresses) {
+        nobody = addresses.nobody();
+        copies = new CommandText(List.of(), loader, addresses);
+        if (!sources.isEmpty()) {
+            DrawnCommands drawn = new DrawnCommands(sources, probe, loader, addresses);
+            allowed.forEach(drawn::allow);
+            commands = drawn;
+        }
+    }
+
+    /** Returns all commands, or null if there are none. */
+    public Commands all() {
+        return commands;
+    }
+
+    /** Returns the placeholder client for commands that are only written or inspected, and never sent. */
+    public Client nobody() {
+        return nobody;
+    }
+
+    /** Returns the next command with its receivers, or null if there is none. */
+    public Workload.Draw next(RandomSource draws) {
+        return commands instanceof DrawnCommands drawn ? drawn.draw(draws) : withLikelyReceivers(commands.next(draws));
+    }
+
+    /** Returns a probe with its receivers, or null if there is none. */
+    public Workload.Draw probe(int count) {
+        return withLikelyReceivers(commands.probe(count));
+    }
+
+    private Workload.Draw withLikelyReceivers(String text) {
+        return text == null ? null : new Workload.Draw(text, node -> isLikelyReceiver(text, node));
+    }
+
+    /** Returns true if a node is suitable for a command that has no receivers of its own, such as a query. */
+    public boolean isLikelyReceiver(String text, String node) {
+        return commands instanceof DrawnCommands drawn ? drawn.getsSimilar(text, node) : sends(text, node);
+    }
+
+    /** See {@link Workload#canRedirect}. */
+    public boolean canRedirect(String text, String from, String to) {
+        return commands instanceof DrawnCommands drawn ? drawn.canRedirect(text, from, to) : sends(text, to);
+    }
+
+    private boolean sends(String text, String node) {
+        return Hooks.call("Commands.sends", () -> commands.sends(text, node));
+    }
+
+    public SessionCalls calls() {
+        return calls;
+    }
+
+    /** Returns the message for the text of a command, or the request of a session's call. */
+    public Object command(String text) {
+        return calls.get(text) != null ? calls.get(text) : commands.message(text, nobody);
+    }
+
+    /** Returns the text of a query that checks a command. */
+    public String queryText(Object query, String command) {
+        return all() instanceof DrawnCommands drawn ? drawn.route(query, drawn.receiver(command)) : query.toString();
+    }
+
+    /**
+     * Returns the reply that a client gets for an answer of the application.
+     *
+     * @param translation null unless the answering process has its own class path
+     */
+    public Reply reply(Object answer, boolean error, Translation translation) {
+        if (translation == null) {
+            boolean rejection = answer instanceof HttpReply http && http.status() >= 300 && http.status() < 500;
+            return new Reply(text(answer), KeptAnswer.of(answer, copies), error, rejection);
+        }
+        Object copy;
+        try {
+            copy = translation.toScenario(answer, nobody::address);
+        } catch (IllegalArgumentException e) {
+            return uncopied(answer, error, translation);
+        }
+        return reply(copy, error, null);
+    }
+
+    private Reply uncopied(Object answer, boolean error, Translation translation) {
+        // A value of a class that both sides know, such as a list, has failed because of another version of its parts.
+        boolean misfit = translation.hasOtherClassFor(answer)
+                || translation.isKnownToScenario(answer) && translation.isValue(answer);
+        if (!misfit) {
+            return reply(answer, error, null);
+        } else if (!(commands instanceof DrawnCommands)) {
+            throw misfit(ObjectText.of(answer));
+        }
+        String text = translation.isValue(answer) ? ObjectText.of(answer) + MISFIT : text(answer);
+        return new Reply(text, KeptAnswer.ofOtherVersion(answer), error, false);
+    }
+
+    private String text(Object answer) {
+        if (answer instanceof HttpReply http && commands instanceof DrawnCommands) {
+            // Headers would make each line long, and differ between equal answers.
+            return "HttpReply[status=" + http.status() + ", body=" + CommandText.quote(http.body()) + "]";
+        }
+        return commands == null
+                ? String.valueOf(answer)
+                : Hooks.call("Commands.response", () -> commands.response(answer));
+    }
+
+    private static HookError misfit(String answer) {
+        return HookError.wrong("the scenario", "reads the answer " + answer + ", which cannot be copied to its own"
+                + " class of that name; use answers that are the same in all versions, such as strings or HTTP");
+    }
+}

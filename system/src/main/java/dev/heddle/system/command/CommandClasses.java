@@ -1,0 +1,84 @@
+package dev.heddle.system.command;
+
+import dev.heddle.api.RandomSource;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.system.codec.CommandText;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * The classes that the commands of a schedule may name. Creating an object runs the code of its class, and a schedule
+ * may come from a stranger, so only the classes of the scenario's own commands are allowed.
+ *
+ * <p>They are learned from samples that are the same in every JVM. A search is held to the same classes as a replay,
+ * so that it cannot save a schedule that a replay would refuse.
+ */
+final class CommandClasses {
+    /** The limits of the samples of one kind of command. */
+    private static final int MAX_SAMPLES = 500;
+    private static final int MAX_CHARACTERS = 200_000;
+
+    private final Set<Class<?>> ofCommands = ConcurrentHashMap.newKeySet();
+    /** Probes and queries are not in schedules: a replay creates them again before it reads them. */
+    private final Set<Class<?>> ofQueries = ConcurrentHashMap.newKeySet();
+
+    /** Allows a class in commands, with its permitted subclasses. */
+    void allow(Class<?> type) {
+        if (ofCommands.add(type) && type.isSealed()) {
+            List.of(type.getPermittedSubclasses()).forEach(this::allow);
+        }
+    }
+
+    void allowInQueries(Class<?> type) {
+        ofQueries.add(type);
+    }
+
+    /** Allows the classes in the commands that a function creates. */
+    void sample(Function<RandomSource, Object> command, CommandText texts) {
+        CommandText learning = texts.checking(this::allow);
+        long characters = 0;
+        for (int i = 0; i < MAX_SAMPLES && characters < MAX_CHARACTERS; i++) {
+            try {
+                characters += learning.write(command.apply(new EdgeSource(new SeededSource(new Rng(i), i)))).length();
+            } catch (RuntimeException | AssertionError unusable) {
+                // A search may never make these draws. If it does, it reports the error.
+            }
+        }
+    }
+
+    /** @throws IllegalArgumentException if commands may not contain the class */
+    void requireInCommands(Class<?> type) {
+        if (!ofCommands.contains(type)) {
+            throw new IllegalArgumentException(type.getName() + " is not among the classes of the scenario's commands;"
+                    + " if clients may send it, add it with commandClasses");
+        }
+    }
+
+    /** @throws IllegalArgumentException if neither commands nor queries may contain the class */
+    void requireKnown(Class<?> type) {
+        if (!ofQueries.contains(type)) {
+            requireInCommands(type);
+        }
+    }
+
+    /** Draws that make rare commands common: all chances are even, and the bounds of a range are favored. */
+    private record EdgeSource(RandomSource uniform) implements RandomSource {
+        @Override
+        public int between(int low, int high) {
+            int any = uniform.between(low, high);
+            return uniform.chance(0.25) ? uniform.oneOf(low, high) : any;
+        }
+
+        @Override
+        public boolean chance(double probability) {
+            return uniform.chance(probability > 0 && probability < 1 ? 0.5 : probability);
+        }
+
+        @Override
+        public int number() {
+            return uniform.number();
+        }
+    }
+}

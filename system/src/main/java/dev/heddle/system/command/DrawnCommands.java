@@ -1,0 +1,211 @@
+package dev.heddle.system.command;
+
+import dev.heddle.api.Client;
+import dev.heddle.api.Commands;
+import dev.heddle.api.RandomSource;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.strategy.Workload;
+import dev.heddle.system.codec.Addresses;
+import dev.heddle.system.codec.CommandText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Commands that a scenario creates as objects. The text of a command for a child actor begins with the child's path, as
+ * in {@code /carts/cart-1 Add[item=2]}.
+ */
+final class DrawnCommands implements Commands {
+    /** The number of sample commands of each kind. Schedules can use the simple names of the samples' classes. */
+    private static final int SAMPLES = 20;
+    /** The maximum number of characters of a command, which takes one line of a schedule. */
+    private static final int MAX_LENGTH = 100_000;
+    private static final Pattern NUMBER = Pattern.compile("[0-9]+");
+
+    private final List<CommandSource> commands;
+    private final BiFunction<RandomSource, Client, ?> probe;
+    private final CommandText texts;
+    private final CommandClasses classes = new CommandClasses();
+    private final Client nobody;
+    /**
+     * The sources of sampled commands, by the text of the command without its numbers. They only help to place probes
+     * and queries, for which the scenario names no receivers.
+     */
+    private final Map<String, Set<CommandSource>> sources = new HashMap<>();
+
+    private record Sample(Object message, CommandSource source) {}
+
+    /** @param probe makes a command that a healthy system answers; null if there is none */
+    DrawnCommands(List<CommandSource> commands, BiFunction<RandomSource, Client, ?> probe, ClassLoader loader,
+            Addresses addresses) {
+        nobody = addresses.nobody();
+        this.commands = List.copyOf(commands);
+        this.probe = probe;
+        List<Sample> samples = new ArrayList<>();
+        Set<Class<?>> types = new LinkedHashSet<>();
+        for (int i = 0; i < SAMPLES; i++) {
+            for (CommandSource command : commands) {
+                Object message = message(command, new SeededSource(new Rng(i), i));
+                types.add(message.getClass());
+                samples.add(new Sample(message, command));
+            }
+        }
+        texts = new CommandText(List.copyOf(types), loader, addresses);
+        for (Sample sample : samples) {
+            String text = write(sample.message(), classes::allow);
+            for (String shape : List.of(shape(text), kind(text))) {
+                sources.computeIfAbsent(shape, s -> new HashSet<>()).add(sample.source());
+            }
+        }
+        commands.forEach(command -> classes.sample(draws -> command.message().apply(draws, nobody), texts));
+    }
+
+    /** Allows a class in commands, although no sample may have it. */
+    void allow(Class<?> type) {
+        classes.allow(type);
+    }
+
+    /** Returns a command's text without its numbers, which differ from draw to draw. */
+    private static String shape(String text) {
+        return NUMBER.matcher(text).replaceAll("#");
+    }
+
+    /** Returns the name of a command's class, or the whole text of a string. */
+    private static String kind(String text) {
+        return text.split("[\\[({]", 2)[0];
+    }
+
+    private Object message(CommandSource command, RandomSource draws) {
+        Object message;
+        try {
+            message = command.message().apply(draws, nobody);
+        } catch (HookError known) {
+            throw known;
+        } catch (RuntimeException | Error e) {
+            throw HookError.threw("a command for " + String.join(", ", command.nodes()), e);
+        }
+        if (message == null) {
+            throw new IllegalArgumentException(
+                    "a command for " + String.join(", ", command.nodes()) + " is null; return a message");
+        }
+        return message;
+    }
+
+    @Override
+    public String next(RandomSource draws) {
+        return draw(draws).text();
+    }
+
+    /** Returns the next command, with the receivers that the scenario has named for it. */
+    Workload.Draw draw(RandomSource draws) {
+        CommandSource source = commands.get(commands.size() == 1 ? 0 : draws.between(0, commands.size() - 1));
+        String text = write(message(source, draws), classes::requireInCommands);
+        return new Workload.Draw(addressed(source.receiver(), text), source.nodes()::contains);
+    }
+
+    /** Returns the text of a command for the actor with a path. */
+    private static String addressed(String receiver, String command) {
+        return receiver.isEmpty() ? command : "/" + receiver + " " + command;
+    }
+
+    private String write(Object message, Consumer<Class<?>> check) {
+        String text;
+        try {
+            text = texts.checking(check).write(message);
+        } catch (IllegalArgumentException e) {
+            throw HookError.wrong("a command", "cannot be written to schedules: " + e.getMessage());
+        }
+        if (text.length() > MAX_LENGTH) {
+            throw HookError.wrong("a command", "cannot be written to schedules: it has " + text.length()
+                    + " characters; use at most " + MAX_LENGTH);
+        }
+        // Without quotes, a string such as "/join room" would name a receiver.
+        return receiver(text).isEmpty() ? text : CommandText.quote(text);
+    }
+
+    /** Returns true if any source names the command's actor on a node. A text does not tell its source. */
+    @Override
+    public boolean sends(String text, String node) {
+        return possibleSources(text, node).findAny().isPresent();
+    }
+
+    /** Returns true if each source that may have sent a command to one node also names another node. */
+    boolean canRedirect(String text, String from, String to) {
+        return sends(text, to) && possibleSources(text, from).allMatch(source -> source.nodes().contains(to));
+    }
+
+    private Stream<CommandSource> possibleSources(String text, String node) {
+        String path = receiver(text);
+        return commands.stream().filter(source -> source.receiver().equals(path) && source.nodes().contains(node));
+    }
+
+    /** Returns true if a node gets commands that resemble a probe or a query, or if no sample resembles it. */
+    boolean getsSimilar(String text, String node) {
+        String path = receiver(text);
+        Set<CommandSource> known = sourcesOf(withoutReceiver(text));
+        return known.isEmpty() || known.stream()
+                .anyMatch(source -> source.receiver().equals(path) && source.nodes().contains(node));
+    }
+
+    @Override
+    public boolean addresses(String node) {
+        return commands.stream().anyMatch(command -> command.nodes().contains(node));
+    }
+
+    @Override
+    public String probe(int count) {
+        return probe == null ? null : route(probe.apply(new SeededSource(new Rng(count), count), nobody), "");
+    }
+
+    /**
+     * Returns the text of a message for an actor that gets such commands.
+     *
+     * @param preferred the path of the actor to use, unless such commands go only to other actors
+     */
+    String route(Object message, String preferred) {
+        String text = write(message, classes::allowInQueries);
+        Set<CommandSource> known = sourcesOf(text);
+        List<String> paths = commands.stream().filter(source -> known.isEmpty() || known.contains(source))
+                .map(CommandSource::receiver).toList();
+        return addressed(paths.contains(preferred) ? preferred : paths.get(0), text);
+    }
+
+    /** Returns the sources that make commands like this one. */
+    private Set<CommandSource> sourcesOf(String command) {
+        return sources.getOrDefault(shape(command), sources.getOrDefault(kind(command), Set.of()));
+    }
+
+    @Override
+    public String receiver(String text) {
+        return text.startsWith("/") && text.indexOf(' ') > 0 ? text.substring(1, text.indexOf(' ')) : "";
+    }
+
+    @Override
+    public Object message(String text, Client client) {
+        return texts.checking(classes::requireKnown).read(withoutReceiver(text), client::address);
+    }
+
+    private String withoutReceiver(String text) {
+        return receiver(text).isEmpty() ? text : text.substring(text.indexOf(' ') + 1);
+    }
+
+    /** Writes an answer like a command if possible, so that schedules and traces show both in one form. */
+    @Override
+    public String response(Object message) {
+        try {
+            return texts.write(message);
+        } catch (RuntimeException notReadable) {
+            return ObjectText.exact(message);
+        }
+    }
+}

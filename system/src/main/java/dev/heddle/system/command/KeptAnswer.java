@@ -1,0 +1,139 @@
+package dev.heddle.system.command;
+
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.system.codec.CommandText;
+import dev.heddle.system.reflection.Scala;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * An answer of the application, as properties read it. They get the object itself. A copy is needed only if the
+ * application changes the object later, or has another version of its class.
+ */
+public abstract sealed class KeptAnswer {
+    final Object original;
+
+    private KeptAnswer(Object original) {
+        this.original = original;
+    }
+
+    /** Keeps an answer that a client gets now. */
+    static KeptAnswer of(Object answer, CommandText copies) {
+        return SimulatedJvm.withoutEffect(() -> new Own(answer, copies));
+    }
+
+    /** Keeps an answer that could not be copied to the scenario's class of the same name. */
+    static KeptAnswer ofOtherVersion(Object answer) {
+        return new OfOtherVersion(answer);
+    }
+
+    /**
+     * Returns the answer of a reply, for a property that takes answers of any class.
+     *
+     * @throws HookError if a needed copy is impossible
+     */
+    public static Object in(Reply reply) {
+        if (reply.value() instanceof SessionEnd end) {
+            return end.thrown() != null ? end.thrown() : in(end.result());
+        }
+        KeptAnswer kept = (KeptAnswer) reply.value();
+        // An error with an exception cannot be copied. A property treats the original as an answer of an unknown class.
+        return reply.error() && kept instanceof OfOtherVersion ? kept.original : kept.as(Object.class);
+    }
+
+    /** Returns true if the reply is the exception of a session or of one of its calls, or a session without calls. */
+    public static boolean isAbsent(Reply reply) {
+        return reply.value() instanceof SessionEnd end ? end.thrown() != null || end.result() == null
+                || isAbsent(end.result()) : reply.value() instanceof Throwable;
+    }
+
+    /** Returns true if the answer has a type, or another version of that type. */
+    public abstract boolean isA(Class<?> type);
+
+    /**
+     * Returns the answer as it was given.
+     *
+     * @throws HookError if a needed copy is impossible
+     */
+    public abstract <T> T as(Class<T> type);
+
+    HookError noCopy(String problem, String remedy) {
+        return HookError.wrong("a property", "reads an answer of the class " + original.getClass().getSimpleName()
+                + ", which " + problem + " and cannot be copied; " + remedy);
+    }
+
+    private static final class Own extends KeptAnswer {
+        /** The answer's contents when it was given; the answer itself if it is immutable. */
+        private final Object snapshot;
+        private final Supplier<Object> copier;
+        private Object copy;
+
+        Own(Object answer, CommandText copies) {
+            super(answer);
+            snapshot = ObjectText.capture(answer);
+            copier = snapshot == answer ? null : copier(answer, copies);
+        }
+
+        private static Supplier<Object> copier(Object answer, CommandText copies) {
+            try {
+                String text = copies.write(answer);
+                return () -> copies.read(text, address -> null);
+            } catch (RuntimeException e) {
+                return () -> {
+                    throw new IllegalArgumentException(e);
+                };
+            }
+        }
+
+        /** Returns true for equal immutable answers, so that the check of linearizability can share its work. */
+        @Override
+        public boolean equals(Object other) {
+            return other == this || other instanceof Own own && copier == null && own.copier == null
+                    && Objects.equals(original, own.original);
+        }
+
+        /** Returns a constant, because the text of a {@link Reply} already spreads the hashes. */
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+
+        @Override
+        public boolean isA(Class<?> type) {
+            return type.isInstance(original);
+        }
+
+        @Override
+        public <T> T as(Class<T> type) {
+            try {
+                if (copy == null && snapshot != original
+                        && ObjectText.differ(snapshot, ObjectText.capture(original), false)) {
+                    copy = copier.get();
+                }
+                return type.cast(copy == null ? original : copy);
+            } catch (IllegalArgumentException | ClassCastException e) {
+                throw noCopy("the application has changed since", "answer with an immutable copy");
+            }
+        }
+    }
+
+    private static final class OfOtherVersion extends KeptAnswer {
+        OfOtherVersion(Object answer) {
+            super(answer);
+        }
+
+        @Override
+        public boolean isA(Class<?> type) {
+            return Scala.isA(original.getClass(), type.getName());
+        }
+
+        @Override
+        public <T> T as(Class<T> type) {
+            throw noCopy("has another class path",
+                    "use answers that are the same in all versions, such as strings or HTTP");
+        }
+    }
+}

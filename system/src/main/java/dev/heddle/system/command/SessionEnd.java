@@ -1,0 +1,22 @@
+package dev.heddle.system.command;
+
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.invariant.Violation;
+
+/**
+ * The result of a session, as the value of its {@link Reply}. Properties do not get it as an answer.
+ *
+ * @param result an error that the session has ignored, or else the answer to its last call, or null
+ * @param thrown the exception that has ended the session, or null
+ * @param violation null unless that exception is a failure of the application
+ */
+public record SessionEnd(Reply result, Throwable thrown, Violation violation) {
+    /** The id of the invariant that clients' assertions hold. */
+    public static final String INVARIANT = "client-assertions";
+
+    /** Returns the reply, which is an error if the session has thrown, or its result is one. */
+    public Reply reply(String text) {
+        return new Reply(text, this, thrown != null || result != null && result.error(),
+                result != null && result.rejection());
+    }
+}

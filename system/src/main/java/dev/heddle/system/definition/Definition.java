@@ -1,0 +1,213 @@
+package dev.heddle.system.definition;
+
+import static dev.heddle.api.ScenarioSpec.settingsOf;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.heddle.api.Client;
+import dev.heddle.api.Commands;
+import dev.heddle.api.NodeSpec;
+import dev.heddle.api.ProcessSpec;
+import dev.heddle.api.Program;
+import dev.heddle.api.RandomSource;
+import dev.heddle.api.ScenarioSpec;
+import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fault.Shutdown.Upgrade;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Preferences;
+import dev.heddle.harness.schedule.SessionPlan;
+import dev.heddle.harness.schedule.StartDate;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Limits;
+import dev.heddle.harness.world.ServerFaults;
+import dev.heddle.jvm.service.ServiceProcess;
+import dev.heddle.system.codec.Translation;
+import dev.heddle.system.command.ClientCommands;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A scenario's description in the terms of the engine, with its defaults. */
+public final class Definition {
+    /** The default number of commands if some of them are sessions, each of which makes several calls. */
+    private static final int DEFAULT_SESSIONS = 12;
+    private static final int MAX_SESSION_SEED = 999_999;
+    private static final int MAX_SESSION_STEPS = 8;
+    private static final int ROUNDS_WITH_SERVERS = 3;
+
+    /** The default length for processes. It is a time, because heartbeats would use up a limit on deliveries. */
+    private static final Duration PROCESS_TIME = Duration.ofSeconds(90);
+
+    /** The approximate time in which a cluster with default settings removes a crashed node. */
+    private static final Duration CLUSTER_REACTION = Duration.ofSeconds(30);
+
+    /** The time that the default length adds for each node that is upgraded. */
+    private static final Duration UPGRADE_TIME = Duration.ofSeconds(40);
+
+    public final List<Invariant> invariants = new ArrayList<>();
+    /** The invariants that are checked only on request. */
+    public final List<Invariant> optional = new ArrayList<>();
+    /** The indexes of the servers, and of the programs without an actor library. */
+    public final BitSet outsideCluster = new BitSet();
+    /** The translations for the programs with an actor library. */
+    public final List<Translation> translations = new ArrayList<>();
+    public final ScenarioSpec spec;
+    /** The time that the wall clocks show when an execution begins. */
+    public final StartDate date;
+    public final ServerFaults serverFaults;
+    /** The property that reads acknowledged commands back, or null. */
+    public Invariant readBacks;
+    private final ClientCommands commands = new ClientCommands();
+    private final List<NodeSpec<?>> specs;
+    private final List<String> names;
+
+    /**
+     * Creates a definition without invariants.
+     *
+     * @throws IllegalArgumentException if the description has an invalid value
+     */
+    public Definition(ScenarioSpec spec) {
+        this.spec = spec;
+        specs = spec.nodes();
+        names = spec.nodeNames();
+        date = spec.beginsAt == null ? StartDate.DEFAULT : new StartDate(spec.beginsAt);
+        serverFaults = new ServerFaults(
+                requireNonNullElse(spec.serverFaults, ServerFaults.DEFAULT.share()), spec.serversLosePower);
+        for (ScenarioSpec.CommandSpec command : spec.commands) {
+            if (command.generator() == null) {
+                settingsOf(command.receivers().get(0)).main = arguments -> ServiceProcess.serveForever();
+            }
+            commands.add(names, command.receivers(), requireNonNullElse(command.generator(), Definition::session));
+        }
+        spec.customCommands.forEach(commands::own);
+        commands.allow(spec.commandClasses);
+    }
+
+    /** Returns a command that starts a session. */
+    private static String session(RandomSource random, Client client) {
+        return new SessionPlan(random.between(1, MAX_SESSION_SEED),
+                IntStream.rangeClosed(1, random.between(1, MAX_SESSION_STEPS)).boxed().toList()).text();
+    }
+
+    public ClientCommands clientCommands() {
+        return commands;
+    }
+
+    /** Returns true if the scenario has a client that is code. */
+    public boolean hasClients() {
+        return hasProcesses() && specs.stream().anyMatch(node -> settingsOf(node).client != null);
+    }
+
+    /** Returns the settings of the process with an index. */
+    public ProcessSpec.Settings process(int node) {
+        return settingsOf(specs.get(node));
+    }
+
+    /** Returns the version that a process runs until it is upgraded, or null if it has only one. */
+    public Program oldVersion(int node) {
+        return process(node).old != null || process(node).server ? process(node).old : spec.old;
+    }
+
+    /** Returns true if a node counts for the application's cluster: for its discovery, its seeds and its majority. */
+    public boolean canBeMember(int node) {
+        return !outsideCluster.get(node);
+    }
+
+    /** Returns the translation for the objects of a program's class loader, or null for any other loader. */
+    public Translation translation(ClassLoader loader) {
+        for (Translation translation : translations) {
+            if (translation.programLoader() == loader) {
+                return translation;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the nodes, in the order in which they start. */
+    public List<NodeSpec<?>> specs() {
+        return specs;
+    }
+
+    /** Returns the names of the nodes. */
+    public List<String> nodes() {
+        return names;
+    }
+
+    /** Returns true if the nodes are processes, and false if they are actors of one system. */
+    public boolean hasProcesses() {
+        return specs.get(0) instanceof ProcessSpec;
+    }
+
+    /** Returns the clients' commands, or null if there are none. */
+    public Commands commands() {
+        return commands.all();
+    }
+
+    /** Returns the node that got a command, and the other nodes that the scenario certainly allows for it. */
+    public List<String> receiversLike(ClientEvent command) {
+        String got = names.get(command.node());
+        return names.stream().filter(node -> node.equals(got)
+                || command.begins(ClientEvent.Role.COMMAND) && commands.canRedirect(command.text(), got, node))
+                .toList();
+    }
+
+    /** Returns the length of a fair end, which lasts until the latest deadline of any property. */
+    public Duration fairEnd() {
+        return Stream.concat(Stream.of(spec.recovery), invariants.stream().map(Invariant::within))
+                .filter(Objects::nonNull).max(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /** Returns the settings of a search. By default, all executions have a fair end if a property has a deadline. */
+    public Preferences preferences() {
+        boolean live = invariants.stream().anyMatch(invariant -> invariant.within() != null);
+        Map<String, Double> weights = new TreeMap<>();
+        spec.weights.forEach((kind, weight) -> weights.put(kind.toString(), weight));
+        return new Preferences(spec.asynchronous ? Timing.ASYNCHRONOUS : Timing.SIMULATED,
+                requireNonNullElse(spec.maxCommands, hasClients() ? DEFAULT_SESSIONS : Preferences.DEFAULT.commands()),
+                weights, requireNonNullElse(spec.maxClockSkew, Preferences.DEFAULT.maxClockSkew()),
+                requireNonNullElse(spec.recoveryShare, live ? 1 : Preferences.DEFAULT.settleShare()),
+                limits().withRounds(rounds()),
+                hasProcesses() ? CLUSTER_REACTION : Preferences.DEFAULT.reaction());
+    }
+
+    private int rounds() {
+        if (spec.rounds != null && spec.rounds > 1 && spec.asynchronous) {
+            throw new IllegalArgumentException("rounds need simulated time; remove rounds(…) or asynchronous()");
+        }
+        boolean startsSlowly = specs.stream().filter(ScenarioSpec::isServer).map(ScenarioSpec::settingsOf)
+                .anyMatch(server -> server.service == null && server.client == null);
+        return spec.rounds != null ? spec.rounds : startsSlowly ? ROUNDS_WITH_SERVERS : 1;
+    }
+
+    private Limits limits() {
+        if (spec.runsFor != null) {
+            return Limits.ofTime(spec.runsFor);
+        }
+        return hasProcesses() ? Limits.ofTime(PROCESS_TIME.plus(UPGRADE_TIME.multipliedBy(upgraded())))
+                : Limits.DEFAULT;
+    }
+
+    /** Returns the faults that the system must tolerate. */
+    public Set<FaultKind> faults() {
+        Set<FaultKind> faults = new HashSet<>();
+        spec.faults.forEach(fault -> faults.add(Faults.named(fault.toString())));
+        if (hasProcesses() && upgraded() > 0) {
+            faults.add(Upgrade.KIND);
+        }
+        return faults;
+    }
+
+    private long upgraded() {
+        return IntStream.range(0, specs.size()).filter(node -> oldVersion(node) != null).count();
+    }
+}

@@ -1,0 +1,200 @@
+package dev.heddle.system.property;
+
+import dev.heddle.api.Commands;
+import dev.heddle.api.ReadBack;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.strategy.Workload;
+import dev.heddle.invariants.FairEndMonitor;
+import dev.heddle.system.command.ClientCommands;
+import dev.heddle.system.command.KeptAnswer;
+import dev.heddle.system.definition.Definition;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The invariant that acknowledged commands survive. During the fair end, clients read back the effect of each
+ * acknowledged command, like the final reads of a Jepsen test.
+ */
+record AcknowledgedCommands(Definition scenario,
+        ReadBack.Acknowledgements acknowledgements) implements Invariant {
+    @Override
+    public String id() {
+        return "acknowledged-commands-survive";
+    }
+
+    @Override
+    public Monitor newMonitor() {
+        return new Reader();
+    }
+
+    @Override
+    public String needs() {
+        return "an execution with a complete fair end, and an answer for which the scenario returns a ReadBack";
+    }
+
+    /** An acknowledged command whose effect no query of this round has shown yet. */
+    private static final class Unconfirmed {
+        ClientEvent command;
+        String acknowledgement;
+        Query query;
+        Predicate<Object> confirms;
+        /** The operations that sent the query after the acknowledgement. */
+        final BitSet attempts = new BitSet();
+        String lastAnswer;
+    }
+
+    private final class Reader implements FairEndMonitor {
+        /** The commands of the workload, by operation. */
+        private final Map<Integer, ClientEvent> commands = new HashMap<>();
+        private final List<Unconfirmed> acknowledged = new ArrayList<>();
+        private final List<Unconfirmed> unconfirmed = new ArrayList<>();
+        /** True once queries are being sent; the round's workload has ended then. */
+        private boolean reading;
+        private boolean confirmed;
+        private int seen;
+
+        @Override
+        public boolean isOwedBy(Cluster cluster) {
+            return cluster.startedBeforeCommands() && FairEndMonitor.super.isOwedBy(cluster);
+        }
+
+        @Override
+        public boolean awaits(Cluster cluster) {
+            return isOwedBy(cluster) && !unconfirmed(cluster).isEmpty();
+        }
+
+        @Override
+        public List<Query> queries(Cluster cluster) {
+            List<Query> queries = unconfirmed(cluster).stream().map(open -> open.query).distinct().toList();
+            reading = true;
+            return queries;
+        }
+
+        @Override
+        public Violation unmet(Cluster cluster) {
+            return unconfirmed(cluster).stream().filter(open -> !open.attempts.isEmpty()).findFirst()
+                    .map(this::violation).orElse(null);
+        }
+
+        /** Reads all commands back again, because a fault can destroy what an earlier round has confirmed. */
+        @Override
+        public void nextRound(Cluster cluster) {
+            unconfirmed(cluster).clear();
+            for (Unconfirmed open : acknowledged) {
+                open.attempts.clear();
+                open.lastAnswer = null;
+                unconfirmed.add(open);
+            }
+            reading = false;
+        }
+
+        @Override
+        public boolean judged() {
+            return confirmed;
+        }
+
+        private Violation violation(Unconfirmed lost) {
+            return Violation.of(id(), List.of(), Clause.of("%s sent %s and got %s, but in the end %s got %s",
+                    lost.command.client(), lost.command.text(), lost.acknowledgement, lost.query.text(),
+                    lost.lastAnswer == null ? Clause.of("no answer") : lost.lastAnswer));
+        }
+
+        private List<Unconfirmed> unconfirmed(Cluster cluster) {
+            for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
+                ClientEvent event = events.get(seen);
+                if (!(event instanceof ClientEvent.Answered answer)) {
+                    sent(event);
+                } else if (KeptAnswer.isAbsent(answer.reply())) {
+                    queryFailed(answer);
+                } else if (commands.containsKey(event.operation())) {
+                    commandAnswered(commands.get(event.operation()), answer.reply());
+                } else {
+                    queryAnswered(answer, cluster.name(event.node()));
+                }
+            }
+            return unconfirmed;
+        }
+
+        private void sent(ClientEvent event) {
+            if (reading) {
+                unconfirmed.stream().filter(open -> open.query.text().equals(event.text()))
+                        .forEach(open -> open.attempts.set(event.operation()));
+            } else if (!event.client().equals(Workload.PROBER) && !event.begins(ClientEvent.Role.SESSION)) {
+                commands.put(event.operation(), event);
+            }
+        }
+
+        private void commandAnswered(ClientEvent command, Reply answer) {
+            ClientCommands syntax = scenario.clientCommands();
+            ReadBack readBack = acknowledgements.readBack(
+                    syntax.command(command.text()), KeptAnswer.in(answer), scenario.clientCommands().nobody());
+            if (readBack != null) {
+                Unconfirmed open = new Unconfirmed();
+                open.command = command;
+                open.acknowledgement = answer.text();
+                open.query = query(readBack.query(), command);
+                open.confirms = readBack.confirms();
+                acknowledged.add(open);
+                unconfirmed.add(open);
+            }
+        }
+
+        /** Returns the query for a command. That for the call of a session runs on the client's machine. */
+        private Query query(Object query, ClientEvent command) {
+            if (command.begins(ClientEvent.Role.CALL)) {
+                return new Query(Workload.PROBER, List.of(scenario.nodes().get(command.node())),
+                        scenario.clientCommands().calls().addQuery(command.operation(), query));
+            }
+            String text = scenario.clientCommands().queryText(query, command.text());
+            return new Query(command.client(), receivers(text, command), text);
+        }
+
+        private void queryFailed(ClientEvent.Answered failure) {
+            unconfirmed.stream().filter(open -> open.attempts.get(failure.operation()))
+                    .forEach(open -> open.lastAnswer = failure.text());
+        }
+
+        /** Returns the nodes for a query. Prefers nodes that accept the command, above all the node that got it. */
+        private List<String> receivers(String query, ClientEvent command) {
+            Commands all = scenario.commands();
+            List<String> nodes = new ArrayList<>(scenario.nodes());
+            Collections.rotate(nodes, -command.node());
+            List<String> forQuery =
+                    preferring(nodes, node -> all.addresses(node) && !isClient(node)
+                            && scenario.clientCommands().isLikelyReceiver(query, node));
+            return preferring(forQuery, scenario.receiversLike(command)::contains);
+        }
+
+        private boolean isClient(String node) {
+            return scenario.hasClients() && scenario.process(scenario.nodes().indexOf(node)).client != null;
+        }
+
+        private static List<String> preferring(List<String> nodes, Predicate<String> preferred) {
+            return nodes.stream().anyMatch(preferred) ? nodes.stream().filter(preferred).toList() : nodes;
+        }
+
+        private void queryAnswered(ClientEvent.Answered answer, String node) {
+            for (Unconfirmed open : List.copyOf(unconfirmed)) {
+                if (open.attempts.get(answer.operation())) {
+                    open.lastAnswer = answer.text() + " from " + node;
+                    if (open.confirms.test(KeptAnswer.in(answer.reply()))) {
+                        unconfirmed.remove(open);
+                        confirmed = true;
+                    }
+                }
+            }
+        }
+    }
+}

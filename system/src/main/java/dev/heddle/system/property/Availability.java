@@ -1,0 +1,188 @@
+package dev.heddle.system.property;
+
+import dev.heddle.api.Property;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.strategy.Workload;
+import dev.heddle.invariants.FairEndMonitor;
+import dev.heddle.system.command.SessionCalls;
+import dev.heddle.system.definition.Definition;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The invariant of {@link Property#staysAvailable}.
+ *
+ * @param serves accepts the answers that count
+ */
+record Availability(Definition scenario, Duration limit,
+        Predicate<ClientEvent.Answered> serves) implements Invariant {
+    @Override
+    public String id() {
+        return "available";
+    }
+
+    @Override
+    public Monitor newMonitor() {
+        return new AvailabilityMonitor();
+    }
+
+    @Override
+    public String needs() {
+        return "a singleton that has started, or a command in an execution with a complete fair end";
+    }
+
+    private final class AvailabilityMonitor implements FairEndMonitor {
+        /** The first command with each text. */
+        private final Map<String, ClientEvent> commands = new LinkedHashMap<>();
+        /** The commands of which no repetition has been answered in the fair end of this round. */
+        private final Map<String, ClientEvent> unconfirmed = new LinkedHashMap<>();
+        /** The texts of these repetitions, by operation. */
+        private final Map<Integer, String> repetitions = new HashMap<>();
+        /** The time at which each singleton was last seen running. */
+        private final Map<String, Long> singletons = new TreeMap<>();
+        /** The last answer that did not count, by the text of the repeated command. */
+        private final Map<String, String> errors = new HashMap<>();
+
+        private final FairEndMonitor reader =
+                scenario.readBacks == null ? null : (FairEndMonitor) scenario.readBacks.newMonitor();
+        private boolean confirmed;
+        private long calmSinceNanos;
+        private long checkedNanos;
+        private boolean repeating;
+        private int seen;
+
+        /** Checks the singletons once in each second. */
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
+            long now = cluster.nowNanos();
+            if (!scenario.hasProcesses() || now - checkedNanos < TimeUnit.SECONDS.toNanos(1)) {
+                return null;
+            }
+            checkedNanos = now;
+            List<ProcessView> views = IntStream.range(0, cluster.size()).mapToObj(cluster::view)
+                    .map(ProcessView.class::cast).toList();
+            views.stream().filter(Objects::nonNull).flatMap(view -> view.singletons().stream())
+                    .forEach(name -> singletons.put(name, now));
+            calmSinceNanos =
+                    hasHealthyMajority(cluster, views) ? Math.max(calmSinceNanos, cluster.lastFaultNanos()) : now;
+            return singletons.keySet().stream()
+                    .filter(name -> now - Math.max(calmSinceNanos, singletons.get(name)) > limit.toNanos()).findFirst()
+                    .map(name -> new Violation(id(), List.of(), "singleton", "the singleton " + name
+                            + " has not run for " + Form.seconds(limit.toNanos())
+                            + ", although a majority of the nodes was healthy"))
+                    .orElse(null);
+        }
+
+        /** Returns true if most nodes are members that reach each other, and no other running node reaches them. */
+        private boolean hasHealthyMajority(Cluster cluster, List<ProcessView> views) {
+            int[] members = IntStream.range(0, cluster.size()).filter(scenario::canBeMember).toArray();
+            int[] running = IntStream.of(members).filter(node -> views.get(node) != null).toArray();
+            return IntStream.of(running).anyMatch(one -> {
+                int[] group = IntStream.of(running).filter(other -> cluster.connected(one, other)).toArray();
+                return IntStream.of(group).filter(node -> views.get(node).isUp(cluster.name(node))).count() * 2
+                        > members.length
+                        && IntStream.of(group)
+                                .allMatch(from -> IntStream.of(running)
+                                        .allMatch(to -> cluster.connected(from, to) == cluster.connected(one, to)
+                                                && cluster.connected(to, from) == cluster.connected(one, to)));
+            });
+        }
+
+        private Collection<ClientEvent> unconfirmed(Cluster cluster) {
+            for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
+                ClientEvent event = events.get(seen);
+                if (event instanceof ClientEvent.Answered answer) {
+                    answered(repetitions.get(answer.operation()), answer);
+                } else if (event.begins(ClientEvent.Role.CALL)) {
+                    // A session is repeated as a whole, because its calls depend on each other.
+                    continue;
+                } else if (repeating) {
+                    repetitions.put(event.operation(), event.text());
+                } else if (!event.client().equals(Workload.PROBER) && !isReadBack(event)) {
+                    commands.putIfAbsent(event.text(), event);
+                    unconfirmed.putIfAbsent(event.text(), event);
+                }
+            }
+            return unconfirmed.values();
+        }
+
+        private boolean isReadBack(ClientEvent event) {
+            return scenario.clientCommands().calls().get(event.text()) instanceof SessionCalls.Query;
+        }
+
+        /** @param command the text of a repetition, or null if the answer belongs to another command */
+        private void answered(String command, ClientEvent.Answered answer) {
+            if (command != null && serves.test(answer)) {
+                unconfirmed.remove(command);
+                confirmed = true;
+            } else if (command != null) {
+                errors.put(command, answer.text());
+            }
+        }
+
+        @Override
+        public void nextRound(Cluster cluster) {
+            unconfirmed(cluster).clear();
+            unconfirmed.putAll(commands);
+            repetitions.clear();
+            errors.clear();
+            repeating = false;
+            if (reader != null) {
+                reader.nextRound(cluster);
+            }
+        }
+
+        @Override
+        public boolean judged() {
+            return confirmed || !singletons.isEmpty();
+        }
+
+        @Override
+        public List<Query> queries(Cluster cluster) {
+            List<Query> queries = unconfirmed(cluster).stream().map(command -> new Query(command.client(),
+                    scenario.receiversLike(command), command.text())).toList();
+            repeating = true;
+            // A repetition could restore a lost write, so all acknowledged commands are read back first.
+            List<Query> reads = reader == null ? List.of() : reader.queries(cluster);
+            return reads.isEmpty() ? queries : reads;
+        }
+
+        @Override
+        public boolean awaits(Cluster cluster) {
+            return isOwedBy(cluster) && !unconfirmed(cluster).isEmpty();
+        }
+
+        @Override
+        public Violation unmet(Cluster cluster) {
+            return unconfirmed(cluster).stream().filter(command -> repetitions.containsValue(command.text()))
+                    .findFirst()
+                    .map(command -> Violation.of(id(), List.of(), describe(command, cluster))).orElse(null);
+        }
+
+        private Clause describe(ClientEvent command, Cluster cluster) {
+            String error = errors.get(command.text());
+            if (command.begins(ClientEvent.Role.SESSION)) {
+                return Clause.of("a session of %s does not succeed in the end; %s", cluster.name(command.node()),
+                        error == null ? Clause.of("it still waits") : Clause.of("its result is %s", error));
+            }
+            return error == null ? Clause.of("no node answers %s in the end", command.text())
+                    : Clause.of("no node serves %s in the end; the last answer is %s", command.text(), error);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.heddle.system.property;
+
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.EventMonitor;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.system.command.SessionEnd;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The invariant that no session of a client fails an assertion, or throws without a fault. */
+record ClientAssertions() implements Invariant {
+    @Override
+    public String id() {
+        return SessionEnd.INVARIANT;
+    }
+
+    @Override
+    public String needs() {
+        return "a session that runs to its end";
+    }
+
+    @Override
+    public Monitor newMonitor() {
+        return new SessionMonitor();
+    }
+
+    private static final class SessionMonitor implements EventMonitor {
+        /** For each client, the number of its open sessions minus the number of those that have ended. */
+        private final Map<String, Integer> excess = new TreeMap<>();
+        /** The operations that are counted. The sessions of a fair end are queries of other properties. */
+        private final BitSet counted = new BitSet();
+        private int seen;
+        private boolean completed;
+
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
+            for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
+                ClientEvent event = events.get(seen);
+                if (event.begins(ClientEvent.Role.SESSION) && !cluster.isInFairEnd()) {
+                    counted.set(event.operation());
+                    excess.merge(cluster.name(event.node()), 1, Integer::sum);
+                } else if (event instanceof ClientEvent.Answered answer
+                        && answer.reply().value() instanceof SessionEnd end) {
+                    excess.merge(cluster.name(event.node()), counted.get(event.operation()) ? -2 : 0, Integer::sum);
+                    completed |= end.thrown() == null;
+                    if (end.violation() != null) {
+                        return end.violation();
+                    }
+                }
+            }
+            return null;
+        }
+
+        @Override
+        public Violation atEnd(Cluster cluster, boolean fair) {
+            excess.keySet().stream().filter(client -> excess.get(client) > 0)
+                    .forEach(client -> cluster.remark(new Remark(Remark.Topic.UNFINISHED, client,
+                            "most sessions of " + client + " did not end; add Property.repliesToEachCommand for an"
+                                    + " explanation, or make executions longer")));
+            return null;
+        }
+
+        @Override
+        public boolean judged() {
+            return completed;
+        }
+    }
+}

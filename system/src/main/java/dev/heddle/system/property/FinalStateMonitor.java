@@ -1,0 +1,89 @@
+package dev.heddle.system.property;
+
+import dev.heddle.api.Scenario;
+import dev.heddle.api.States;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.ReadValue;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.invariants.FairEndMonitor;
+import dev.heddle.jvm.race.LockedStateException;
+import dev.heddle.system.definition.Definition;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Checks a {@link Scenario#eventually} property. Reading a node whose actor has stopped violates the property. */
+public final class FinalStateMonitor implements FairEndMonitor {
+    private final String id;
+    private final Definition scenario;
+    private final Supplier<Predicate<States>> fresh;
+    private final Predicate<States> property;
+    private final boolean remembers;
+    private final Subjects subjects;
+    private boolean tested;
+
+    /**
+     * @param fresh returns the property with a new memory
+     * @param remembers true to evaluate the property after each step, too, so that it can remember earlier states
+     */
+    public FinalStateMonitor(String id, Definition scenario, Supplier<Predicate<States>> fresh, boolean remembers) {
+        this.id = id;
+        this.scenario = scenario;
+        this.fresh = fresh;
+        property = fresh.get();
+        this.remembers = remembers;
+        subjects = new Subjects(id);
+    }
+
+    @Override
+    public Violation afterStep(Cluster cluster, int acted) {
+        if (remembers && acted >= 0) {
+            holds(cluster);
+        }
+        return null;
+    }
+
+    @Override
+    public boolean awaits(Cluster cluster) {
+        return isOwedBy(cluster) && !holds(cluster);
+    }
+
+    /** Evaluates the property without building the violation's text, which is slow. */
+    private boolean holds(Cluster cluster) {
+        try {
+            return property.test(states(cluster));
+        } catch (NodeDownException | LockedStateException unread) {
+            return false;
+        }
+    }
+
+    @Override
+    public Violation unmet(Cluster cluster) {
+        ReadStates states = states(cluster);
+        try {
+            boolean holds = states.satisfies(property);
+            tested |= states.tested;
+            subjects.detectGuard(() -> states(cluster).satisfies(fresh.get()));
+            return holds ? null : states.violation(id);
+        } catch (NodeDownException down) {
+            tested = true;
+            return down.violation(id);
+        }
+    }
+
+    @Override
+    public Map<ReadValue, String> readings(Cluster cluster) {
+        ReadStates states = states(cluster);
+        states.violates(property);
+        return states.readings(false);
+    }
+
+    @Override
+    public boolean judged() {
+        return tested && subjects.wereFound();
+    }
+
+    private ReadStates states(Cluster cluster) {
+        return new ReadStates(cluster, scenario).noting(subjects);
+    }
+}

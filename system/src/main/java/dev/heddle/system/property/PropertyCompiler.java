@@ -1,0 +1,87 @@
+package dev.heddle.system.property;
+
+import dev.heddle.api.Property;
+import dev.heddle.api.PropertySpec;
+import dev.heddle.api.ScenarioSpec;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.invariants.GeneralInvariants;
+import dev.heddle.invariants.linearizability.Answers;
+import dev.heddle.invariants.linearizability.Linearizability;
+import dev.heddle.system.command.KeptAnswer;
+import dev.heddle.system.definition.Definition;
+
+/** The translation of a scenario's properties into invariants of the engine. */
+public final class PropertyCompiler {
+    private final Definition scenario;
+
+    private PropertyCompiler(Definition scenario) {
+        this.scenario = scenario;
+    }
+
+    /** Returns the definition of a scenario, with an invariant for each of its properties. */
+    public static Definition define(ScenarioSpec spec) {
+        Definition scenario = new Definition(spec);
+        PropertyCompiler compiler = new PropertyCompiler(scenario);
+        spec.properties.forEach(property -> scenario.invariants.add(compiler.invariant(property)));
+        spec.optional.forEach(property -> scenario.optional.add(compiler.invariant(property)));
+        return scenario;
+    }
+
+    private Invariant invariant(Property property) {
+        if (property instanceof PropertySpec.Simple simple) {
+            return invariant(simple);
+        } else if (property instanceof PropertySpec.Within within) {
+            return GeneralInvariants.within(within.deadline(), invariant(within.property()));
+        } else if (property instanceof PropertySpec.Always always) {
+            return new StateProperty(always.id(), scenario, () -> ReadStates.monitoring(always.condition()));
+        } else if (property instanceof PropertySpec.Eventually goal) {
+            return GeneralInvariants.eventually(goal.id(), () -> new FinalStateMonitor(goal.id(), scenario,
+                    () -> ReadStates.monitoring(goal.condition()), goal.condition().monitor() != null));
+        } else if (property instanceof PropertySpec.Sometimes sometimes) {
+            return new Situation(sometimes.id(), scenario, sometimes.situation());
+        } else if (property instanceof PropertySpec.RepliesAgain again) {
+            scenario.clientCommands().probe(again.probe());
+            return GeneralInvariants.noProgress(reply -> true);
+        } else if (property instanceof PropertySpec.Available available) {
+            return new Availability(scenario, available.limit(),
+                    event -> available.serves() == null || KeptAnswer.isAbsent(event.reply()) ? !event.error()
+                            : available.serves().test(KeptAnswer.in(event.reply())));
+        } else if (property instanceof PropertySpec.CommandsSurvive survive) {
+            // Availability has to wait for the queries of this invariant.
+            scenario.readBacks = new AcknowledgedCommands(scenario, survive.acknowledgements());
+            return scenario.readBacks;
+        } else if (property instanceof PropertySpec.LeakLimit limit) {
+            return GeneralInvariants.noLeaks(limit.allowed());
+        } else if (property instanceof PropertySpec.Model<?> model) {
+            return linearizability(model);
+        } else if (property instanceof DefinedProperty defined) {
+            return defined.in(scenario);
+        }
+        throw new IllegalArgumentException("unknown property " + property.getClass().getName()
+                + "; write your own properties with always, never or eventually");
+    }
+
+    private static Invariant invariant(PropertySpec.Simple property) {
+        return switch (property) {
+            case CLIENT_ASSERTIONS -> new ClientAssertions();
+            case REPLIES_TO_EACH_COMMAND -> GeneralInvariants.eachCommandAnswered();
+            case NO_DEAD_LETTERS -> GeneralInvariants.noDeadLetters();
+            case NO_UNHANDLED_MESSAGES -> GeneralInvariants.noUnhandledMessages();
+            case REPLIES_ARE_DURABLE -> GeneralInvariants.repliesAreDurable();
+            case STATE_SURVIVES_RESTART -> GeneralInvariants.stateSurvivesRestart();
+        };
+    }
+
+    private <S> Invariant linearizability(PropertySpec.Model<S> model) {
+        Linearizability<S> check = Linearizability.of(new ModelSpec<>(scenario, model.initial, model.steps));
+        if (model.refusal != null) {
+            check = check.withAnswers(reply -> model.refusal.test(KeptAnswer.in(reply)) ? Answers.Meaning.REFUSAL
+                    : model.unknown.test(KeptAnswer.in(reply)) ? Answers.Meaning.UNKNOWN : Answers.Meaning.RESULT);
+        }
+        if (model.reads != null) {
+            check = check.withReads(command -> model.reads.test(scenario.clientCommands().command(command)));
+        }
+        check = model.repetitions ? check.withRepetitions() : check;
+        return model.bound == null ? check : check.withBound(model.bound);
+    }
+}

@@ -1,0 +1,397 @@
+package dev.heddle.system.property;
+
+import dev.heddle.api.Fake;
+import dev.heddle.api.NodeSpec;
+import dev.heddle.api.PropertySpec;
+import dev.heddle.api.Service;
+import dev.heddle.api.States;
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.ReadValue;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.secret.Secrets;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.system.codec.Translation;
+import dev.heddle.system.command.KeptAnswer;
+import dev.heddle.system.definition.Definition;
+import dev.heddle.system.reflection.Scala;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The states of all nodes after a step, as a property reads them. */
+public final class ReadStates implements States {
+    private static final ReadValue CLIENTS = ReadValue.of(Clause.of("clients"), "");
+    private static final Pattern LABEL_END = Pattern.compile("[ .]");
+    /** The number of most recent answers that a violation shows. */
+    private static final int MAX_SHOWN = 3;
+    /** The number of starts in the view of a service, which runs on no node. */
+    private static final int SERVICE = 0;
+    /** The states of the property that this thread is judging, or null. */
+    private static final ThreadLocal<ReadStates> JUDGED = new ThreadLocal<>();
+
+    private final Cluster cluster;
+    private final List<String> nodes;
+    private final Definition scenario;
+    private final Map<ReadValue, Object> read = new LinkedHashMap<>();
+    /** The nodes and servers that the property has asked for by name. A violation blames them. */
+    private final Set<String> named = new LinkedHashSet<>();
+    /** The memory of a property that has one, or null. */
+    private Object memory;
+    private boolean betweenHandlers;
+    private Subjects subjects;
+    /** The property's own text for its violation, or null. */
+    private Clause detail;
+    /** True if the evaluation has stopped at an actor that waits in a handler. */
+    boolean metHandler;
+
+    /** False if the property has said that it had nothing to check. */
+    boolean tested = true;
+
+    ReadStates(Cluster cluster, Definition scenario) {
+        this.cluster = cluster;
+        this.scenario = scenario;
+        nodes = scenario.nodes();
+    }
+
+    /**
+     * Treats an actor that waits in the middle of a handler like a node that is down: reading it stops the evaluation.
+     */
+    ReadStates onlyBetweenHandlers() {
+        betweenHandlers = true;
+        return this;
+    }
+
+    /** Records the classes whose actors or answers the property looks for. */
+    ReadStates noting(Subjects sought) {
+        subjects = sought;
+        return this;
+    }
+
+    private void requireBetweenHandlers(int node, Object state) {
+        if (betweenHandlers && cluster.isInHandler(node, state)) {
+            metHandler = true;
+            throw new NodeDownException(nodes.get(node));
+        }
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <S> S of(NodeSpec<S> node) {
+        NodeView view = view(node);
+        readNamed(stateOf(node), view);
+        return (S) (view instanceof ActorView actor ? actor.state() : view);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <T> T field(NodeSpec.Actor<?> node, String name) {
+        Object value = actorView(node).field(name);
+        readNamed(fieldOf(node, name), value);
+        return (T) value;
+    }
+
+    @Override
+    public <S> S of(Service<S> service) {
+        if (!(service instanceof Fake) && !scenario.spec.services.contains(service)) {
+            throw HookError.wrong("a property", "reads the service " + service + ", which is not a part of the"
+                    + " scenario; pass it to uses(…), and keep it in a local variable, not in a static field");
+        }
+        // The queries that make up the state would only repeat it.
+        S state = recordingIn(null, service::state);
+        // A server's node has the first label of its host name.
+        String node = LABEL_END.split(service.toString(), 2)[0];
+        readNamed(ReadValue.of(Clause.value(service), node), new ActorView(state, state, SERVICE));
+        return state;
+    }
+
+    @Override
+    public boolean isUp(NodeSpec<?> node) {
+        boolean up = cluster.view(index(node)) != null;
+        readNamed(stateOf(node), up ? "up" : "down");
+        return up;
+    }
+
+    @Override
+    public int crashes(NodeSpec.Actor<?> node) {
+        int crashes = actorView(node).starts() - 1;
+        if (crashes > 0) {
+            readNamed(fieldOf(node, "crashes"), crashes);
+        }
+        return crashes;
+    }
+
+    @Override
+    public <T> List<T> all(Class<T> type) {
+        List<Supplier<Object>> found = new ArrayList<>();
+        boolean copies = false;
+        for (int node = 0; node < nodes.size(); node++) {
+            NodeView view = cluster.view(node);
+            List<Object> actors = view instanceof ProcessView own ? own.objects()
+                    : view instanceof ActorView actor ? List.of(actor.state())
+                            : List.of();
+            for (Object actor : Stream.concat(actors.stream(), cluster.otherActors(node).stream()).toList()) {
+                boolean own = type.isInstance(actor);
+                if (own || translation(actor) != null && Scala.isA(actor.getClass(), type.getName())) {
+                    requireBetweenHandlers(node, actor);
+                    String name = nodes.get(node);
+                    found.add(() -> own ? actor : copy(actor, name));
+                    copies |= !own;
+                    read.put(new ReadValue(Clause.of("%s on %s", type.getSimpleName(), name), Clause.NONE, name),
+                            new ActorView(actor, actor, 1));
+                }
+            }
+        }
+        List<T> lazy = lazily(type, found);
+        return noted(new Subjects.Subject("actor", type), copies ? lazy : new ArrayList<>(lazy), true);
+    }
+
+    private void readNamed(ReadValue identity, Object value) {
+        named.add(identity.node());
+        read.put(identity, value);
+    }
+
+    private static ReadValue stateOf(NodeSpec<?> node) {
+        return ReadValue.of(Clause.value(node.name()), node.name());
+    }
+
+    private static ReadValue fieldOf(NodeSpec<?> node, String field) {
+        return ReadValue.of(Clause.of("%s.%s", node.name(), field), node.name());
+    }
+
+    /** See {@link Subjects#found}. */
+    private <T> List<T> noted(Subjects.Subject subject, List<T> found, boolean absenceCounts) {
+        return subjects == null ? found : subjects.found(subject, found, absenceCounts, cluster);
+    }
+
+    /** Returns a list that can be counted even if its elements cannot be read. */
+    private static <T> List<T> lazily(Class<T> type, List<Supplier<Object>> found) {
+        return new AbstractList<>() {
+            @Override
+            public T get(int index) {
+                return type.cast(found.get(index).get());
+            }
+
+            @Override
+            public int size() {
+                return found.size();
+            }
+        };
+    }
+
+    /** Returns the translation for an object of a program with its own class path, or null for other objects. */
+    private Translation translation(Object object) {
+        return object == null ? null : scenario.translation(object.getClass().getClassLoader());
+    }
+
+    private Object copy(Object state, String node) {
+        try {
+            return translation(state).toScenario(state, reference -> {
+                throw new IllegalArgumentException("it refers to an actor");
+            });
+        } catch (IllegalArgumentException e) {
+            throw HookError.wrong("a property", "reads the " + state.getClass().getSimpleName() + " on " + node
+                    + ", which has another class path and cannot be copied (" + e.getMessage()
+                    + "); only count such actors, or check the answers to clients");
+        }
+    }
+
+    /** Records a limit of the check, which the result of the search shows. */
+    public void notCovered(String text) {
+        cluster.remark(new Remark(Remark.Topic.SOUGHT, text));
+    }
+
+    /** Returns the views of the running processes that can be members of a cluster, by the names of their nodes. */
+    public <V extends ProcessView> Map<String, V> members(Class<V> type) {
+        Map<String, V> views = new LinkedHashMap<>();
+        for (int node = 0; node < nodes.size(); node++) {
+            if (scenario.canBeMember(node) && type.isInstance(cluster.view(node))) {
+                views.put(nodes.get(node), type.cast(cluster.view(node)));
+            }
+        }
+        return views;
+    }
+
+    /** Records a value for the text of a violation, and returns it. */
+    public <T> T read(Clause name, T value) {
+        return read(ReadValue.of(name, ""), value);
+    }
+
+    public <T> T read(ReadValue identity, T value) {
+        read.put(identity, value);
+        return value;
+    }
+
+    /**
+     * Returns a value, and records it only if the property has read nothing before. Earlier readings may imply the
+     * value.
+     */
+    public <T> T readIfFirst(Clause name, T value) {
+        return read.isEmpty() ? read(name, value) : value;
+    }
+
+    /** Records the result of a query that a property has sent directly to a service, and returns it. */
+    public static <T> T queried(Clause name, T result) {
+        ReadStates states = JUDGED.get();
+        return states == null ? result : states.read(name, result);
+    }
+
+    /** Evaluates a property, and records its {@linkplain #queried queries} for the text of a violation. */
+    boolean satisfies(Predicate<States> property) {
+        return recordingIn(this, () -> property.test(this));
+    }
+
+    private static <T> T recordingIn(ReadStates states, Supplier<T> code) {
+        ReadStates outer = JUDGED.get();
+        JUDGED.set(states);
+        try {
+            return code.get();
+        } finally {
+            JUDGED.set(outer);
+        }
+    }
+
+    /**
+     * Records the result of a ready-made property, and returns true if that property holds.
+     *
+     * @param hasSubject false if there was nothing to check
+     * @param wrong the text of a violation, which replaces the values that were read
+     */
+    public boolean verdict(boolean hasSubject, Optional<Clause> wrong) {
+        tested = hasSubject;
+        detail = wrong.orElse(null);
+        return wrong.isEmpty();
+    }
+
+    private ActorView actorView(NodeSpec<?> node) {
+        if (view(node) instanceof ActorView actor) {
+            return actor;
+        }
+        throw new IllegalArgumentException(
+                "the state of '" + node.name() + "' is not an actor; read it with of(…) or all(…)");
+    }
+
+    private NodeView view(NodeSpec<?> node) {
+        NodeView view = cluster.view(index(node));
+        if (view == null) {
+            throw new NodeDownException(node.name());
+        }
+        requireBetweenHandlers(index(node), view);
+        return view;
+    }
+
+    private int index(NodeSpec<?> node) {
+        int index = nodes.indexOf(node.name());
+        if (index < 0) {
+            throw HookError.wrong("a property", "reads '" + node.name() + "', which is not a node of the scenario"
+                    + " (nodes: " + String.join(", ", nodes) + "); add it to Scenario.of(…)");
+        }
+        return index;
+    }
+
+    @Override
+    public <T> List<T> replies(Class<T> type) {
+        List<T> answers = new ArrayList<>();
+        boolean answered = false;
+        for (ClientEvent event : cluster.clients()) {
+            if (event instanceof ClientEvent.Answered answer && answer.reply().value() instanceof KeptAnswer kept) {
+                answered = true;
+                if (kept.isA(type)) {
+                    answers.add(type == Object.class ? type.cast(KeptAnswer.in(answer.reply())) : kept.as(type));
+                }
+            }
+        }
+        read.put(CLIENTS, answers);
+        return noted(new Subjects.Subject("answer", type), Collections.unmodifiableList(answers), answered);
+    }
+
+    /** Returns the violation of a property, with the values that were read. */
+    Violation violation(String id) {
+        List<String> names = named.stream().filter(nodes::contains).toList();
+        if (detail != null) {
+            return Violation.of(id, names, detail);
+        } else if (memory != null) {
+            read(Clause.of("memory"), memory);
+        }
+        Clause values = Clause.join("; ", read.entrySet().stream().map(this::describe).toList());
+        return Violation.of(id, names, values.isEmpty() ? Clause.of("the property does not hold") : values);
+    }
+
+    /** Evaluates a property for its {@link #readings}. Returns true if it was evaluated and does not hold. */
+    boolean violates(Predicate<States> property) {
+        try {
+            return !property.test(this);
+        } catch (RuntimeException unread) {
+            // A property for the end may fail on an earlier state. The values that were read up to then are valid.
+            return false;
+        }
+    }
+
+    /**
+     * Returns the values that have been read, with each field of an actor on its own. Rendering an actor is slow, and
+     * most steps of a cluster are Akka's own. So actors are left out after such a step, unless it is the last.
+     */
+    Map<ReadValue, String> readings(boolean lastStep) {
+        if (!lastStep && !cluster.ranApplication()) {
+            read.values().removeIf(value -> value instanceof ActorView view && view.starts() != SERVICE);
+        }
+        Map<ReadValue, String> texts = new LinkedHashMap<>();
+        read.forEach((name, value) -> {
+            if (value instanceof ActorView view && view.state() instanceof Map<?, ?> parts) {
+                parts.forEach((key, part) -> texts.put(name.part(key), cluster.text(part)));
+            } else if (value instanceof NodeView view) {
+                view.fields((field, part) -> texts.put(name.part(field), cluster.text(part)));
+            } else if (!name.equals(CLIENTS)) {
+                texts.put(name, cluster.text(value));
+            }
+        });
+        texts.replaceAll((value, text) -> Secrets.mask(value.name().words(), text));
+        return texts;
+    }
+
+    private Clause describe(Map.Entry<ReadValue, Object> read) {
+        Clause name = read.getKey().name();
+        if (read.getValue() instanceof NodeView view) {
+            return Clause.of("%s %s", name, ActorView.describe(view, cluster::text));
+        } else if (!read.getKey().equals(CLIENTS)) {
+            return Clause.of("%s is %s", name, Secrets.mask(name.words(), cluster.text(read.getValue())));
+        }
+        List<?> answers = (List<?>) read.getValue();
+        int unshown = Math.max(0, answers.size() - MAX_SHOWN);
+        return Clause.of(unshown == 0 ? "clients were told %s" : "clients were told … %s",
+                cluster.text(answers.subList(unshown, answers.size())));
+    }
+
+    /** Returns a condition with a new monitor state, which the text of its violation shows. */
+    static Predicate<States> monitoring(PropertySpec.Condition condition) {
+        Object ofExecution = condition.monitor() == null ? null : condition.monitor().get();
+        return states -> {
+            ((ReadStates) states).memory = ofExecution;
+            return condition.test().test(ofExecution, states);
+        };
+    }
+
+    @Override
+    public <T> T withFilesOf(String node, Callable<T> code) {
+        try {
+            return SimulatedJvm.withFilesOf(node, code);
+        } catch (Exception e) {
+            throw HookError.threw("withFilesOf(\"" + node + "\")", e);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.heddle.system.property;
+
+import dev.heddle.api.Scenario;
+import dev.heddle.api.States;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.ReadValue;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.jvm.race.LockedStateException;
+import dev.heddle.system.definition.Definition;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * A {@link Scenario#always} property, checked after each step.
+ *
+ * @param property returns a new function for each execution
+ */
+public record StateProperty(String id, Definition scenario, Supplier<Predicate<States>> property) implements Invariant {
+    @Override
+    public Monitor newMonitor() {
+        return new PropertyMonitor();
+    }
+
+    @Override
+    public boolean appliesToEachExecution() {
+        return true;
+    }
+
+    @Override
+    public String needs() {
+        return "a moment at which all nodes that it reads are up";
+    }
+
+    private final class PropertyMonitor implements Monitor {
+        private final Predicate<States> holds = property.get();
+        private final Subjects subjects = new Subjects(id);
+        private boolean judged;
+        private long steps;
+
+        /** The number of the latest steps after which an actor was in a handler, or a table could not be read. */
+        private long blockedSteps;
+
+        @Override
+        public Violation afterStep(Cluster cluster, int acted) {
+            if (acted < 0) {
+                return null;
+            }
+            ReadStates states = states(cluster);
+            steps++;
+            try {
+                boolean healthy = states.satisfies(holds);
+                blockedSteps = 0;
+                judged |= states.tested;
+                subjects.detectGuard(() -> states(cluster).satisfies(property.get()));
+                return healthy ? null : states.violation(id);
+            } catch (NodeDownException | LockedStateException unread) {
+                boolean ofData = unread instanceof NodeDownException down && down.isOfData();
+                blockedSteps = states.metHandler || ofData ? blockedSteps + 1 : 0;
+                if (ofData && blockedSteps == 1) {
+                    cluster.remark(new Remark(Remark.Topic.OBSTACLE, id,
+                            unread.getMessage() + "; correct the query, or the application"));
+                }
+                return null;
+            }
+        }
+
+        private ReadStates states(Cluster cluster) {
+            return new ReadStates(cluster, scenario).noting(subjects).onlyBetweenHandlers();
+        }
+
+        @Override
+        public boolean gaveUp() {
+            return 2 * blockedSteps > steps;
+        }
+
+        @Override
+        public boolean judged() {
+            return judged && subjects.wereFound();
+        }
+
+        @Override
+        public Map<ReadValue, String> readings(Cluster cluster) {
+            ReadStates states = new ReadStates(cluster, scenario);
+            return states.readings(states.violates(holds));
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Reflective and guarded access to the application's code. */
+package dev.heddle.system.reflection;

@@ -1,0 +1,119 @@
+package dev.heddle.junit;
+
+import dev.heddle.runner.check.CallingTest;
+import dev.heddle.runner.check.CheckSettings;
+import dev.heddle.runner.check.ScenarioName;
+import dev.heddle.runner.check.StaleScheduleException;
+import dev.heddle.runner.check.TestCase;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.engine.EngineDiscoveryRequest;
+import org.junit.platform.engine.EngineExecutionListener;
+import org.junit.platform.engine.ExecutionRequest;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.support.descriptor.EngineDescriptor;
+import org.junit.platform.engine.support.discovery.EngineDiscoveryRequestResolver;
+import org.opentest4j.TestAbortedException;
+
+/** The engine for methods with {@link HeddleTest}. Jupiter cannot run them, because they return a value. */
+public final class ScenarioEngine implements TestEngine {
+    /** The elements of the annotation that are not named like a setting. */
+    private static final Set<String> NO_SETTINGS =
+            Set.of("withoutFaults", "settings", "properties", "skipProperties");
+
+    /** The suffix of an element whose setting is a duration. */
+    private static final String SECONDS = "Seconds";
+
+    /** Called by the JUnit Platform. */
+    public ScenarioEngine() {}
+
+    @Override
+    public String getId() {
+        return "heddle-scenarios";
+    }
+
+    @Override
+    public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
+        EngineDescriptor root = new EngineDescriptor(id, "Heddle scenarios");
+        EngineDiscoveryRequestResolver.builder()
+                .addClassContainerSelectorResolver(type -> !ScenarioResolver.methods(type).isEmpty())
+                .addSelectorResolver(new ScenarioResolver()).build().resolve(request, root);
+        return root;
+    }
+
+    @Override
+    public void execute(ExecutionRequest request) {
+        execute(request.getRootTestDescriptor(), request);
+    }
+
+    private static void execute(TestDescriptor node, ExecutionRequest request) {
+        EngineExecutionListener listener = request.getEngineExecutionListener();
+        if (node instanceof ScenarioDescriptor own && own.isDisabled()) {
+            listener.executionSkipped(node, "it is @Disabled");
+        } else if (node instanceof ScenarioDescriptor own && own.element instanceof Method method) {
+            report(node, listener, () -> runCases(own, method, request));
+        } else {
+            report(node, listener, () -> node.getChildren().forEach(child -> execute(child, request)));
+        }
+    }
+
+    private static void runCases(ScenarioDescriptor parent, Method method, ExecutionRequest request) {
+        String type = parent.testClass.getName();
+        CheckSettings settings = settings(AnnotationSupport.findAnnotation(method, HeddleTest.class).orElseThrow());
+        for (TestCase one : settings.cases(new ScenarioName(type, method.getName()), parent.testClass,
+                CallingTest.ofMethod(type, method.getName()),
+                name -> request.getConfigurationParameters().get(name).orElse(null))) {
+            TestDescriptor test = parent.addCase(one.name());
+            request.getEngineExecutionListener().dynamicTestRegistered(test);
+            report(test, request.getEngineExecutionListener(), one::run);
+        }
+    }
+
+    private static void report(TestDescriptor node, EngineExecutionListener listener, Runnable work) {
+        listener.executionStarted(node);
+        TestExecutionResult result = TestExecutionResult.successful();
+        try {
+            work.run();
+        } catch (StaleScheduleException stale) {
+            result = TestExecutionResult.aborted(new TestAbortedException(stale.getMessage(), stale));
+        } catch (Throwable failure) {
+            result = TestExecutionResult.failed(failure);
+        }
+        listener.executionFinished(node, result);
+    }
+
+    /** Returns the settings of an annotation. An element is named like its setting, and is unset by default. */
+    private static CheckSettings settings(HeddleTest test) {
+        CheckSettings check = new CheckSettings();
+        if (test.withoutFaults()) {
+            check.faults();
+        }
+        if (test.properties().length > 0) {
+            check.properties(test.properties());
+        }
+        if (test.skipProperties().length > 0) {
+            check.skipProperties(test.skipProperties());
+        }
+        for (Method element : HeddleTest.class.getDeclaredMethods()) {
+            String name = element.getName();
+            Object value = ReflectionSupport.invokeMethod(element, test);
+            if (NO_SETTINGS.contains(name) || Objects.deepEquals(value, element.getDefaultValue())) {
+                continue;
+            } else if (name.endsWith(SECONDS)) {
+                check.set(name.substring(0, name.length() - SECONDS.length()), Duration.ofSeconds((Long) value));
+            } else {
+                check.set(name, value instanceof Object[] several ? several : new Object[] {value});
+            }
+        }
+        Stream.of(test.settings()).forEach(check::assign);
+        return check;
+    }
+}
