@@ -30,4 +30,16 @@ public final class ActorScenario extends ScenarioBuilder<ActorScenario> {
     public ActorScenario checkOnRequest(ActorProperty... properties) {
         return checkOnRequest(Arrays.copyOf(properties, properties.length, Property[].class));
     }
+
+    // Scala finds overloads ambiguous unless the same class declares them.
+
+    @Override
+    public ActorScenario check(Property... properties) {
+        return super.check(properties);
+    }
+
+    @Override
+    public ActorScenario checkOnRequest(Property... properties) {
+        return super.checkOnRequest(properties);
+    }
 }

@@ -117,4 +117,21 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
     public ProcessScenario checkOnRequest(ProcessProperty... properties) {
         return checkOnRequest(Arrays.copyOf(properties, properties.length, Property[].class));
     }
+
+    // Scala finds overloads ambiguous unless the same class declares them.
+
+    @Override
+    public ProcessScenario check(Property... properties) {
+        return super.check(properties);
+    }
+
+    @Override
+    public ProcessScenario checkOnRequest(Property... properties) {
+        return super.checkOnRequest(properties);
+    }
+
+    @Override
+    public ProcessScenario uses(Service.Embedded<?>... services) {
+        return super.uses(services);
+    }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,5 +48,16 @@ class CompilerChecksTest {
     void onlyTheRightKindCompiles(String statement, String right, String wrong) throws IOException {
         assertEquals(List.of(true, false),
                 List.of(compiles(statement.formatted(right)), compiles(statement.formatted(wrong))));
+    }
+
+    /** Scala gives a subclass's overload as much weight as a more specific one, and then chooses neither. */
+    @Test
+    void overloadsAreUnambiguousInScala() throws NoSuchMethodException {
+        for (Class<?> kind : List.of(ActorScenario.class, ProcessScenario.class)) {
+            assertEquals(kind, kind.getMethod("check", Property[].class).getDeclaringClass());
+            assertEquals(kind, kind.getMethod("checkOnRequest", Property[].class).getDeclaringClass());
+        }
+        assertEquals(ProcessScenario.class,
+                ProcessScenario.class.getMethod("uses", Service.Embedded[].class).getDeclaringClass());
     }
 }

@@ -64,7 +64,6 @@ class PromisesTest {
             noUnhandledMessages  | does not handle   | no-unhandled-messages
             repliesAreDurable    | careless          | answers-are-durable
             repliesAreDurable    | answers           | never checked: [answers-are-durable]
-            stateSurvivesRestart | answers           | never checked: [state-survives-restart]
             """)
     void actorsAndProcessesGetTheSameVerdict(String property, String system, String expected) {
         // A search ends at its first find, and a crash within a write is rare in a long execution.
@@ -76,6 +75,7 @@ class PromisesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             stateSurvivesRestart    | careless         | 100 | state-survives-restart
+            stateSurvivesRestart    | answers          |  40 | never checked: [state-survives-restart]
             available and durable   | in memory        | 999 | acknowledged-commands-survive
             staysAvailable          | http 503         |   5 | available
             staysAvailable          | http 404         |   5 | silent

@@ -60,13 +60,6 @@ class HeddleTestTest {
         }
     }
 
-    static class BreaksOnTwoWorkers {
-        @HeddleTest(bugs = "spills", corpus = "src/test/nowhere", jobs = 2)
-        Scenario neverSpills(Setup setup) {
-            return new GlassScenario().glass(setup);
-        }
-    }
-
     static class Kept {
         @HeddleTest(executions = 1, corpus = "src/test/corpora/kept")
         Scenario neverSpills(Setup setup) {
@@ -223,9 +216,9 @@ class HeddleTestTest {
         List<String> schedule = Files.readAllLines(folder.resolve("minimized.schedule"));
         assertEquals(4, schedule.stream().filter(line -> line.contains(" command c")).count());
         assertTrue(Files.exists(folder.resolve("found.schedule")));
-        run(BreaksOnTwoWorkers.class);
-        assertEquals(schedule, Files.readAllLines(Path.of(
-                "target/heddle/" + BreaksOnTwoWorkers.class.getName() + ".neverSpills/minimized.schedule")));
+        Files.delete(folder.resolve("minimized.schedule"));
+        run(Breaks.class, Map.of("heddle.jobs", "2"));
+        assertEquals(schedule, Files.readAllLines(folder.resolve("minimized.schedule")));
         assertTrue(Files.readString(folder.resolve("minimized.trace")).contains("drops"));
 
         assertHas(only(run(Breaks.class, Map.of("heddle.schedule", folder.resolve("minimized.schedule").toString()))),
