@@ -1,5 +1,6 @@
 package com.example;
 
+import dev.heddle.api.ActorScenario;
 import dev.heddle.api.HttpReply;
 import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Scenario;
@@ -14,6 +15,7 @@ import org.apache.pekko.actor.typed.Behavior;
 /** The reader's own code, as far as the snippets of the documentation refer to it. It is only compiled. */
 public interface Placeholders {
     ProcessScenario scenario = null;
+    ActorScenario actors = null;
 
     interface App {
         static void main(String[] arguments) {}

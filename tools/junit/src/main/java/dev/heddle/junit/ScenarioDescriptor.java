@@ -38,6 +38,11 @@ final class ScenarioDescriptor extends AbstractTestDescriptor {
     }
 
     @Override
+    public String getLegacyReportingName() {
+        return element instanceof Method ? getDisplayName() : testClass.getName();
+    }
+
+    @Override
     public boolean mayRegisterTests() {
         return element instanceof Method;
     }
