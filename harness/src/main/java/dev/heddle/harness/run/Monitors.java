@@ -1,7 +1,6 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
@@ -9,6 +8,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.strategy.Goal;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.WorldView;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -23,7 +23,7 @@ final class Monitors {
     private final boolean[] undecided;
     private Monitor[] monitors = {};
     /** The cluster that each monitor reads. */
-    private final Cluster[] shown;
+    private final WorldView[] shown;
     private final boolean[] needsEveryStep;
 
     /** The index after the last monitor that needs every step. */
@@ -35,7 +35,7 @@ final class Monitors {
         this.world = world;
         judged = new boolean[invariants.size()];
         undecided = new boolean[invariants.size()];
-        shown = new Cluster[invariants.size()];
+        shown = new WorldView[invariants.size()];
         needsEveryStep = new boolean[invariants.size()];
         goals = IntStream.range(0, invariants.size()).mapToObj(this::goal).toList();
     }
@@ -48,11 +48,11 @@ final class Monitors {
         Arrays.fill(undecided, false);
         for (int i = 0; i < monitors.length; i++) {
             monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
-            shown[i] = new ObservedCluster(world.cluster());
+            shown[i] = new WorldView(world);
             needsEveryStep[i] = !(monitors[i] instanceof EventMonitor);
             endOfEveryStep = needsEveryStep[i] ? i + 1 : endOfEveryStep;
         }
-        // Call every monitor after the first step, so that ObservedCluster records which data it reads.
+        // Call every monitor after the first step, so that its WorldView records which data it reads.
         seenClientEvents = -1;
     }
 
@@ -64,10 +64,6 @@ final class Monitors {
         int end = eventful ? monitors.length : endOfEveryStep;
         for (int i = 0; i < end; i++) {
             Violation violation = afterStep(i, acted, eventful);
-            if (shown[i] instanceof ObservedCluster observed && observed.hasShownData()) {
-                // ObservedCluster is slow, so use it only until the invariant has had something to check.
-                shown[i] = world.cluster();
-            }
             if (violation != null) {
                 return advised(i, violation);
             }
@@ -167,9 +163,8 @@ final class Monitors {
     /** Records which monitors had something to check in the round that has ended. */
     void endRound() {
         for (int i = 0; i < monitors.length; i++) {
-            boolean blank = shown[i] instanceof ObservedCluster observed && observed.blank();
             if (monitors[i] != null) {
-                judged[i] |= !blank && ask(i, true, monitors[i]::judged);
+                judged[i] |= !shown[i].blank() && ask(i, true, monitors[i]::judged);
                 undecided[i] |= monitors[i].gaveUp();
             }
         }

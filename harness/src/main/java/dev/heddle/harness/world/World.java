@@ -25,6 +25,7 @@ import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
@@ -66,6 +67,10 @@ public final class World {
     private final Operator operator = new Operator(this);
     TargetSystem system;
     private long seed;
+
+    /** The node whose view was read last in this step, and that view. All invariants read the same node. */
+    private Node viewed;
+    private NodeView view;
 
     public World(WorldOptions options) {
         this.options = options;
@@ -110,13 +115,13 @@ public final class World {
         census.clear();
         port.servers.clear();
         operator.startedFirst = 0;
-        cluster.forget();
+        viewed = null;
     }
 
     /** Stops every node that is up without recording it. Call {@link #reset} afterwards. */
     public void stopAll() {
         nodes.all().stream().filter(Node::up).forEach(operator::crash);
-        cluster.forget();
+        viewed = null;
         system.reset();
     }
 
@@ -174,6 +179,15 @@ public final class World {
         return cluster;
     }
 
+    NodeView view(int index) {
+        Node node = nodes.all().get(index);
+        if (node != viewed) {
+            view = node.up() ? system.view(node) : null;
+            viewed = node;
+        }
+        return view;
+    }
+
     /** Returns the means by which commands and faults change the world. */
     public Operator operator() {
         return operator;
@@ -185,7 +199,7 @@ public final class World {
             context.end();
             threads().endStep();
             pendingEvents.endStep();
-            cluster.forget();
+            viewed = null;
         }
     }
 

@@ -13,23 +13,25 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Remark;
 import java.util.List;
 
-/** A world as its invariants read it. */
-final class WorldView implements Cluster {
-
-    private static final int NONE = Integer.MIN_VALUE;
-
+/** A world as its invariants read it. Each monitor has its own, which records whether it got any data to check. */
+public final class WorldView implements Cluster {
     private final World world;
-    /** The node whose view was read last, and that view. All invariants read the same node after a step. */
-    private int viewed = NONE;
-    private NodeView view;
+    private boolean looked;
+    private boolean shown;
 
-    WorldView(World world) {
+    public WorldView(World world) {
         this.world = world;
     }
 
-    /** Forgets the view, because a step may have changed the node. */
-    void forget() {
-        viewed = NONE;
+    /** Returns true if the monitor asked for states or commands and never got any. */
+    public boolean blank() {
+        return looked && !shown;
+    }
+
+    private <T> T record(T value, boolean present) {
+        looked = true;
+        shown |= present;
+        return value;
     }
 
     @Override
@@ -64,17 +66,13 @@ final class WorldView implements Cluster {
 
     @Override
     public List<ClientEvent> clients() {
-        return world.clients();
+        return record(world.clients(), !world.clients().isEmpty());
     }
 
     @Override
     public NodeView view(int node) {
-        if (node != viewed) {
-            Node read = world.nodes().get(node);
-            view = read.up() ? world.system.view(read) : null;
-            viewed = node;
-        }
-        return view;
+        NodeView view = world.view(node);
+        return record(view, view != null);
     }
 
     @Override
@@ -108,19 +106,20 @@ final class WorldView implements Cluster {
         return world.failures.lastFaultNanos();
     }
 
+    /** Returns the failure of the step. Its absence also counts as data. */
     @Override
     public Failure failure() {
-        return world.failures.failure();
+        return record(world.failures.failure(), true);
     }
 
     @Override
     public List<LostMessage> lostMessages() {
-        return world.failures.lostMessages();
+        return record(world.failures.lostMessages(), true);
     }
 
     @Override
     public ChangedMessage changedMessage() {
-        return world.failures.changed();
+        return record(world.failures.changed(), true);
     }
 
     @Override
@@ -130,7 +129,7 @@ final class WorldView implements Cluster {
 
     @Override
     public Deadlock deadlock() {
-        return world.failures.deadlock();
+        return record(world.failures.deadlock(), true);
     }
 
     @Override
@@ -140,7 +139,7 @@ final class WorldView implements Cluster {
 
     @Override
     public DataRace race() {
-        return world.failures.race();
+        return record(world.failures.race(), true);
     }
 
     @Override

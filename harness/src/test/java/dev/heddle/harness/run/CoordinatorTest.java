@@ -245,10 +245,8 @@ class CoordinatorTest {
 
     /** The defaults of {@code Cluster} are for tests. In the engine, they would give invariants wrong facts. */
     @Test
-    void theClustersOfTheEngineUseNoDefaultMethod() {
+    void theClusterOfTheEngineUsesNoDefaultMethod() {
         Cluster cluster = Bench.up(1, NetworkKind.FIFO).world.cluster();
-        for (Class<?> type : List.of(cluster.getClass(), ObservedCluster.class)) {
-            assertEquals(List.of(), Stream.of(type.getMethods()).filter(Method::isDefault).toList(), type.getName());
-        }
+        assertEquals(List.of(), Stream.of(cluster.getClass().getMethods()).filter(Method::isDefault).toList());
     }
 }
