@@ -18,7 +18,7 @@ public final class GeneralInvariants {
 
     /** Returns the invariants that hold in every system; they are checked unless the user skips them. */
     public static List<Invariant> all() {
-        return List.of(new NoChangedMessage(), new NoUncaughtException(), new NoDeadlock(), new NoDataRace());
+        return List.of(BuiltInInvariant.values());
     }
 
     /** Returns {@code no-dead-letters}: no message is sent to an actor that has stopped or never existed. */

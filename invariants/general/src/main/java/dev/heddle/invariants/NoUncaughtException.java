@@ -3,10 +3,8 @@ package dev.heddle.invariants;
 import dev.heddle.harness.failure.MissingClass;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Cluster;
-import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
-import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.StableText;
@@ -23,26 +21,13 @@ import java.util.Objects;
  * else varies between runs or with unrelated changes of the code: line numbers, numbers in generated names, the depth
  * of an overflowing stack, and the stack of exceptions that the JVM throws from optimized code.
  */
-final class NoUncaughtException implements Invariant {
+final class NoUncaughtException {
     static final String ID = "no-uncaught-exception";
     private static final int MAX_CAUSES = 16;
 
-    @Override
-    public String id() {
-        return ID;
-    }
+    private NoUncaughtException() {}
 
-    @Override
-    public boolean builtIn() {
-        return true;
-    }
-
-    @Override
-    public EventMonitor newMonitor() {
-        return (cluster, acted) -> check(cluster);
-    }
-
-    private static Violation check(Cluster cluster) {
+    static Violation check(Cluster cluster) {
         Failure failure = cluster.failure();
         return failure == null ? null : violation(cluster.name(failure.node()), failure);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class NoDeadlockTest {
     private final FakeCluster cluster = new FakeCluster(2);
-    private final Monitor monitor = new NoDeadlock().newMonitor();
+    private final Monitor monitor = BuiltInInvariant.NO_DEADLOCK.newMonitor();
 
     @Test
     void holdsUntilAStepCompletesADeadlock() {
@@ -26,6 +26,6 @@ class NoDeadlockTest {
 
     @Test
     void isCheckedInEverySystem() {
-        assertTrue(GeneralInvariants.all().stream().anyMatch(NoDeadlock.class::isInstance));
+        assertTrue(GeneralInvariants.all().contains(BuiltInInvariant.NO_DEADLOCK));
     }
 }

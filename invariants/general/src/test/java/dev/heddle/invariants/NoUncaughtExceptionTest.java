@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class NoUncaughtExceptionTest {
     private final FakeCluster cluster = new FakeCluster(2);
-    private final Monitor monitor = new NoUncaughtException().newMonitor();
+    private final Monitor monitor = BuiltInInvariant.NO_UNCAUGHT_EXCEPTION.newMonitor();
 
     @Test
     void silentWhileNothingIsThrown() {
