@@ -1,6 +1,7 @@
 package dev.heddle.harness.delivery;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** The pending messages from one endpoint to another, oldest first. */
@@ -9,9 +10,7 @@ public final class Channel {
     private final Endpoint to;
     private final boolean ordered;
     private final boolean crossing;
-    private Message[] items = new Message[4];
-    private int head;
-    private int size;
+    private final List<Message> messages = new ArrayList<>(4);
     /** Counts all messages ever sent. */
     final OccurrenceCounter occurrences = new OccurrenceCounter();
     /** The index among the channels that can deliver now, or -1. */
@@ -41,7 +40,7 @@ public final class Channel {
 
     /** Returns the number of pending messages. */
     public int size() {
-        return size;
+        return messages.size();
     }
 
     /** Returns true if a message is pending and no cut or crash prevents its delivery. */
@@ -51,76 +50,39 @@ public final class Channel {
 
     /** Returns the number of messages that could be delivered next: at most one if order is kept. */
     public int choices() {
-        return ordered ? Math.min(size, 1) : size;
+        return ordered ? Math.min(size(), 1) : size();
     }
 
     /** Returns the i-th oldest pending message. */
     public Message get(int i) {
-        return items[head + i];
+        return messages.get(i);
     }
 
     void add(Message message) {
-        if (head + size == items.length) {
-            makeRoom();
-        }
-        items[head + size++] = message;
+        messages.add(message);
         message.channel = this;
     }
 
     void remove(Message message) {
-        int i = slotOf(message);
+        messages.remove(message);
         message.channel = null;
-        size--;
-        if (i == head) {
-            items[head++] = null;
-        } else {
-            System.arraycopy(items, i + 1, items, i, head + size - i);
-            items[head + size] = null;
-        }
-        if (size == 0) {
-            head = 0;
-        }
     }
 
     /** Replaces a pending message. */
     void replace(Message message, Message other) {
-        items[slotOf(message)] = other;
+        messages.set(messages.indexOf(message), other);
         other.channel = this;
         message.channel = null;
     }
 
     /** Removes the pending messages that match. */
     void discard(Predicate<Message> lost) {
-        int kept = 0;
-        for (int i = 0; i < size; i++) {
-            Message m = items[head + i];
-            if (lost.test(m)) {
-                m.channel = null;
-            } else {
-                items[kept++] = m;
+        for (Message message : messages) {
+            if (lost.test(message)) {
+                message.channel = null;
             }
         }
-        Arrays.fill(items, kept, head + size, null);
-        head = 0;
-        size = kept;
-    }
-
-    private int slotOf(Message message) {
-        int i = head;
-        while (items[i] != message) {
-            i++;
-        }
-        return i;
-    }
-
-    private void makeRoom() {
-        Message[] target = size > items.length / 2 ? new Message[items.length * 2] : items;
-        System.arraycopy(items, head, target, 0, size);
-        if (target == items) {
-            Arrays.fill(items, size, head + size, null);
-        }
-        items = target;
-        head = 0;
+        messages.removeIf(message -> message.channel == null);
     }
 
     /** Returns the number of messages with a text that were sent so far. */

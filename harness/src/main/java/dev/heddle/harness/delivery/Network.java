@@ -34,8 +34,7 @@ public final class Network {
     private final LinkState[][] links;
     private final List<Channel> channels = new ArrayList<>();
     private final Impairments impairments;
-    private Channel[] active = new Channel[32];
-    private int activeCount;
+    private final List<Channel> active = new ArrayList<>();
     private int cuts;
     private int severed;
     /** The number of messages that can be delivered now, or -1 if it has to be counted again. */
@@ -52,8 +51,7 @@ public final class Network {
     void clear() {
         channels.clear();
         impairments.clear();
-        Arrays.fill(active, 0, activeCount, null);
-        activeCount = 0;
+        active.clear();
         messageCount = -1;
         for (LinkState[] outgoing : links) {
             Arrays.fill(outgoing, LinkState.UP);
@@ -74,8 +72,8 @@ public final class Network {
     /** Returns the oldest message that can be delivered now, or null. */
     Message oldest() {
         Message oldest = null;
-        for (int c = 0; c < activeCount; c++) {
-            Message first = active[c].get(0);
+        for (int c = 0; c < active.size(); c++) {
+            Message first = active.get(c).get(0);
             oldest = oldest == null || first.serial < oldest.serial ? first : oldest;
         }
         return oldest;
@@ -87,25 +85,25 @@ public final class Network {
     }
 
     public int activeCount() {
-        return activeCount;
+        return active.size();
     }
 
     public Channel active(int i) {
-        return active[i];
+        return active.get(i);
     }
 
     /** Returns the number of messages that can be delivered now. */
     public int messageCount() {
         if (messageCount < 0) {
-            messageCount = fifo ? activeCount : countMessages();
+            messageCount = fifo ? active.size() : countMessages();
         }
         return messageCount;
     }
 
     private int countMessages() {
         int total = 0;
-        for (int c = 0; c < activeCount; c++) {
-            total += active[c].choices();
+        for (int c = 0; c < active.size(); c++) {
+            total += active.get(c).choices();
         }
         return total;
     }
@@ -113,14 +111,14 @@ public final class Network {
     /** Returns the i-th message that can be delivered now, in an order that is the same in every run. */
     public Message message(int i) {
         if (fifo) {
-            return active[i].get(0);
+            return active.get(i).get(0);
         }
         int c = 0;
         int left = i;
-        while (left >= active[c].choices()) {
-            left -= active[c++].choices();
+        while (left >= active.get(c).choices()) {
+            left -= active.get(c++).choices();
         }
-        return active[c].get(left);
+        return active.get(c).get(left);
     }
 
     /** Returns the number of links that are cut, including severed ones. */
@@ -155,7 +153,7 @@ public final class Network {
 
     /** Returns true if a message to or from a service can be delivered. */
     public boolean hasServiceTraffic() {
-        return Arrays.stream(active, 0, activeCount).anyMatch(channel -> channel.to().node().isService()
+        return active.stream().anyMatch(channel -> channel.to().node().isService()
                 || channel.from().node() != null && channel.from().node().isService());
     }
 
@@ -284,11 +282,11 @@ public final class Network {
     }
 
     void assertConsistent() {
-        for (int i = 0; i < activeCount; i++) {
-            assert active[i].activeIndex == i : "a channel has lost its place";
-            assert active[i].size() > 0 && !blocked(active[i]) : "an active channel cannot deliver";
+        for (int i = 0; i < active.size(); i++) {
+            assert active.get(i).activeIndex == i : "a channel has lost its place";
+            assert active.get(i).size() > 0 && !blocked(active.get(i)) : "an active channel cannot deliver";
         }
-        assert channels.stream().filter(channel -> channel.size() > 0 && !blocked(channel)).count() == activeCount
+        assert channels.stream().filter(channel -> channel.size() > 0 && !blocked(channel)).count() == active.size()
                 : "a channel that can deliver is not active";
     }
 
@@ -324,21 +322,17 @@ public final class Network {
     }
 
     private void activate(Channel channel) {
-        if (activeCount == active.length) {
-            active = Arrays.copyOf(active, activeCount * 2);
-        }
-        channel.activeIndex = activeCount;
-        active[activeCount++] = channel;
+        channel.activeIndex = active.size();
+        active.add(channel);
     }
 
     private void deactivate(Channel channel) {
         if (channel.activeIndex < 0) {
             return;
         }
-        Channel last = active[--activeCount];
-        active[activeCount] = null;
+        Channel last = active.remove(active.size() - 1);
         if (last != channel) {
-            active[channel.activeIndex] = last;
+            active.set(channel.activeIndex, last);
             last.activeIndex = channel.activeIndex;
         }
         channel.activeIndex = -1;

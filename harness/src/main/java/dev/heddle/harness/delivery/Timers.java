@@ -1,36 +1,32 @@
 package dev.heddle.harness.delivery;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /** The armed timers. Their order is the same in every run, but has no meaning. */
 public final class Timers {
-    private Timer[] armed = new Timer[32];
-    private int size;
+    private final List<Timer> armed = new ArrayList<>();
     /** The armed timers in the order in which they are due. It is empty unless time is simulated. */
     private final NavigableSet<Timer> byDueTime = new TreeSet<>((a, b) -> a.dueNanos != b.dueNanos
             ? Long.compare(a.dueNanos, b.dueNanos) : Long.compare(a.serial, b.serial));
 
     public int size() {
-        return size;
+        return armed.size();
     }
 
     public Timer get(int i) {
-        return armed[i];
+        return armed.get(i);
     }
 
     public List<Timer> all() {
-        return List.of(Arrays.copyOf(armed, size));
+        return List.copyOf(armed);
     }
 
     void add(Timer timer) {
-        if (size == armed.length) {
-            armed = Arrays.copyOf(armed, size * 2);
-        }
-        timer.index = size;
-        armed[size++] = timer;
+        timer.index = armed.size();
+        armed.add(timer);
     }
 
     /** Records that an armed timer has got its due time, which must not change while it is armed. */
@@ -44,10 +40,9 @@ public final class Timers {
     }
 
     public void remove(Timer timer) {
-        Timer last = armed[--size];
-        armed[size] = null;
+        Timer last = armed.remove(armed.size() - 1);
         if (last != timer) {
-            armed[timer.index] = last;
+            armed.set(timer.index, last);
             last.index = timer.index;
         }
         timer.index = -1;
@@ -55,32 +50,31 @@ public final class Timers {
     }
 
     void removeAll(Node node) {
-        for (int i = size - 1; i >= 0; i--) {
-            if (armed[i].owner().node() == node) {
-                remove(armed[i]);
+        for (int i = size() - 1; i >= 0; i--) {
+            if (armed.get(i).owner().node() == node) {
+                remove(armed.get(i));
             }
         }
     }
 
     void clear() {
-        while (size > 0) {
-            remove(armed[size - 1]);
-        }
+        armed.forEach(timer -> timer.index = -1);
+        armed.clear();
+        byDueTime.clear();
     }
 
     void assertConsistent() {
-        assert byDueTime.isEmpty() || byDueTime.size() == size : "a timer's due time changed while it was armed";
-        for (int i = 0; i < size; i++) {
-            assert armed[i].index == i : "a timer has lost its place";
-            assert armed[i].owner().node().up() : "a timer has survived the crash of its node";
+        assert byDueTime.isEmpty() || byDueTime.size() == size() : "a timer's due time changed while it was armed";
+        for (int i = 0; i < size(); i++) {
+            assert armed.get(i).index == i : "a timer has lost its place";
+            assert armed.get(i).owner().node().up() : "a timer has survived the crash of its node";
         }
     }
 
     /** Returns the timer that is due first (the one armed first if there are several), or null. */
     Timer earliest() {
         Timer earliest = null;
-        for (int i = 0; i < size; i++) {
-            Timer t = armed[i];
+        for (Timer t : armed) {
             if (earliest == null
                     || t.deadlineNanos() < earliest.deadlineNanos()
                     || t.deadlineNanos() == earliest.deadlineNanos() && t.serial < earliest.serial) {

@@ -21,11 +21,10 @@ import dev.heddle.harness.strategy.WorkloadSample;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -38,14 +37,13 @@ public final class Coordinator implements AutoCloseable {
     private static final long MILLISECOND = 1_000_000;
     /** Assertions are on in most builds of users, so the engine checks its whole state only now and then. */
     private static final int STEPS_PER_SELF_CHECK = 64;
-    private static final VarHandle HEARTBEAT = heartbeatHandle();
 
     private final Target target;
     private final RunOptions options;
     private final World world;
     private final Monitors monitors;
+    private final AtomicLong heartbeat = new AtomicLong();
     private TargetSystem system;
-    private long heartbeat;
     private long totalSteps;
     private boolean used;
     /** True if states were not checked after some step, because code was preempted. */
@@ -71,7 +69,7 @@ public final class Coordinator implements AutoCloseable {
      */
     public Outcome run(long seed, Strategy strategy, StepListener listener) {
         // Stopping the nodes of the previous execution can hang as well, so it counts as a step.
-        HEARTBEAT.setOpaque(this, ++totalSteps);
+        heartbeat.setOpaque(++totalSteps);
         end = ExecutionEnd.FIND;
         leftovers = null;
         try {
@@ -92,7 +90,7 @@ public final class Coordinator implements AutoCloseable {
             return execution.outcome;
         } finally {
             world.log().notes().begin(false, "");
-            HEARTBEAT.setOpaque(this, 0L);
+            heartbeat.setOpaque(0L);
         }
     }
 
@@ -149,7 +147,7 @@ public final class Coordinator implements AutoCloseable {
             }
             if (outcome == null) {
                 steps++;
-                HEARTBEAT.setOpaque(Coordinator.this, ++totalSteps);
+                heartbeat.setOpaque(++totalSteps);
                 world.apply(action);
             }
             return outcome == null;
@@ -270,13 +268,13 @@ public final class Coordinator implements AutoCloseable {
      * hang like a handler.
      */
     public List<Event> events() {
-        HEARTBEAT.setOpaque(this, ++totalSteps);
+        heartbeat.setOpaque(++totalSteps);
         try {
             List<Event> events = new ArrayList<>();
             system.observe(() -> events.addAll(world.simulated() ? interventions() : world.history().events()));
             return events;
         } finally {
-            HEARTBEAT.setOpaque(this, 0L);
+            heartbeat.setOpaque(0L);
         }
     }
 
@@ -323,7 +321,7 @@ public final class Coordinator implements AutoCloseable {
      * changing if a handler hangs.
      */
     public long heartbeat() {
-        return (long) HEARTBEAT.getOpaque(this);
+        return heartbeat.getOpaque();
     }
 
     /** Stops the previous execution. Returns false if the target showed uncontrolled behavior while stopping. */
@@ -346,14 +344,6 @@ public final class Coordinator implements AutoCloseable {
         monitors.begin();
     }
 
-    private static VarHandle heartbeatHandle() {
-        try {
-            return MethodHandles.lookup().findVarHandle(Coordinator.class, "heartbeat", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
-
     private void open() {
         system = target.open(world);
         world.connect(system);
@@ -361,14 +351,14 @@ public final class Coordinator implements AutoCloseable {
 
     @Override
     public void close() {
-        HEARTBEAT.setOpaque(this, ++totalSteps);
+        heartbeat.setOpaque(++totalSteps);
         try {
             if (used) {
                 world.stopAll();
             }
             system.close();
         } finally {
-            HEARTBEAT.setOpaque(this, 0L);
+            heartbeat.setOpaque(0L);
         }
     }
 }
