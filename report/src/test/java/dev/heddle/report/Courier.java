@@ -9,6 +9,7 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.Replayer;
@@ -165,7 +166,7 @@ public record Courier(List<String> nodes) implements Target {
             } else if (from().node() == null) {
                 Node next = world.nodes().get((node.index() + 1) % world.size());
                 world.port().send(new Text(to(), next.endpoint(), "Parcel{" + text + "}", world));
-                world.port().respond(new Response(to(), from(), operation(), "passed on"));
+                world.port().respond(new Response(to(), from(), operation(), new Reply("passed on")));
             } else {
                 Desk desk = (Desk) node.handle();
                 desk.parcels++;

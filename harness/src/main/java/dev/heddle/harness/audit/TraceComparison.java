@@ -30,13 +30,10 @@ public final class TraceComparison {
         }
     }
 
-    /** The number of equal lines, and the first difference if there is one. */
-    public record Verdict(long equalLines, Optional<Difference> difference) {}
-
     private TraceComparison() {}
 
     /** Compares two recordings up to the first difference. */
-    public static Verdict compare(Reader one, Reader other) throws IOException {
+    public static Optional<Difference> compare(Reader one, Reader other) throws IOException {
         BufferedReader a = new BufferedReader(one);
         BufferedReader b = new BufferedReader(other);
         ArrayDeque<String> context = new ArrayDeque<>();
@@ -46,12 +43,11 @@ public final class TraceComparison {
             String first = a.readLine();
             String second = b.readLine();
             if (first == null && second == null) {
-                return new Verdict(equal, Optional.empty());
+                return Optional.empty();
             }
             if (first == null || !first.equals(second)) {
                 List<String> suspects = Suspects.of(first, second, rest(a), rest(b));
-                return new Verdict(equal, Optional.of(new Difference(
-                        execution, equal + 1, List.copyOf(context), first, second, suspects)));
+                return Optional.of(new Difference(execution, equal + 1, List.copyOf(context), first, second, suspects));
             }
             equal++;
             execution = first.startsWith("execution ") ? first : execution;

@@ -121,11 +121,6 @@ public final class History {
         return size;
     }
 
-    /** Returns the chosen actions in order, without the steps of the fair end. */
-    public List<Action> performed() {
-        return Collections.unmodifiableList(performed);
-    }
-
     /** Returns all messages, timers and tasks in the order in which they were created. */
     public List<Pending> created() {
         return Collections.unmodifiableList(created);
@@ -137,8 +132,8 @@ public final class History {
     }
 
     /**
-     * Returns the execution as events. Another thread may call this while the last step hangs, because the method reads
-     * only what was created before that step.
+     * Returns the chosen actions as events, without the steps of the recovery phase. Another thread may call this while
+     * the last step hangs, because the method reads only what was created before that step.
      */
     public List<Event> events() {
         List<Event> events = new ArrayList<>(performed.size());

@@ -11,11 +11,6 @@ public record Response(Endpoint from, Endpoint client, int operation, Reply repl
     /** The number that stands for no operation. */
     public static final int NO_OPERATION = -1;
 
-    /** Creates an answer that is a string, and not an error. */
-    public Response(Endpoint from, Endpoint client, int operation, String text) {
-        this(from, client, operation, new Reply(text));
-    }
-
     public String text() {
         return reply.text();
     }

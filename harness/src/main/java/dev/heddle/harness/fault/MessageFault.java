@@ -44,8 +44,8 @@ interface MessageFault extends ReplayableEvent, Event.External {
 
     @Override
     default Action find(World world, Match match) {
-        Message found = match.exposed(message(), world);
-        return found == null ? null : to(found);
+        Message found = match.message(message(), world);
+        return found == null || !found.exposed() ? null : to(found);
     }
 
     @Override

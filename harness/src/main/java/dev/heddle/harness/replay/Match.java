@@ -89,12 +89,6 @@ public enum Match {
         return this == EXACT ? null : earliest;
     }
 
-    /** Returns the matching message, or null if the network cannot drop or duplicate it now. */
-    public Message exposed(Envelope envelope, World world) {
-        Message message = message(envelope, world);
-        return message != null && message.exposed() ? message : null;
-    }
-
     /** Returns the matching candidate, or null. */
     private <P extends Pending> P pick(List<P> candidates, String text, int occurrence) {
         P first = null;

@@ -3,6 +3,7 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
@@ -26,15 +27,13 @@ public final class Replayer implements AutoCloseable {
     public static final class UnknownNodeException extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
         private final int event;
-        private final String name;
-        private final transient List<String> known;
+        private final String hint;
 
         UnknownNodeException(int event, String name, List<String> known) {
             super("event " + event + ": unknown node '" + name + "' (known nodes: " + String.join(", ", known)
                     + "); the header's 'nodes' sets their number");
             this.event = event;
-            this.name = name;
-            this.known = known;
+            hint = Likeness.hint(name, known);
         }
 
         /** Returns the event's position in the schedule, from 1. */
@@ -42,14 +41,9 @@ public final class Replayer implements AutoCloseable {
             return event;
         }
 
-        /** Returns the unknown name. */
-        public String name() {
-            return name;
-        }
-
-        /** Returns the names of the target's nodes. */
-        public List<String> known() {
-            return known;
+        /** Returns a suggestion of the most similar name, to append to the message. */
+        public String hint() {
+            return hint;
         }
     }
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and writes the header lines of a schedule. Each instance reads one file. */
@@ -30,27 +29,17 @@ final class HeaderFormat {
         entry(out, "nodes", Integer.toString(header.nodes()));
         entry(out, "network", header.network().id());
         entry(out, "seed", Long.toString(header.seed()));
-        if (!header.bugs().isEmpty()) {
-            words(out, "bugs", header.bugs().stream().map(HeaderFormat::word));
-        }
-        if (!header.targetOptions().isEmpty()) {
-            words(out, "target-options", header.targetOptions().entrySet().stream()
-                    .map(e -> word(e.getKey()).replace("=", "\\u003d")
-                            + (e.getValue().isEmpty() ? "" : "=" + word(e.getValue()))));
-        }
+        words(out, "bugs", header.bugs().stream().map(HeaderFormat::word));
+        words(out, "target-options", header.targetOptions().entrySet().stream()
+                .map(e -> word(e.getKey()).replace("=", "\\u003d")
+                        + (e.getValue().isEmpty() ? "" : "=" + word(e.getValue()))));
         entry(out, "timing", header.timing().id());
         if (header.timing().beginsAt() != null) {
             entry(out, "begins-at", header.timing().beginsAt().id());
         }
-        if (!header.checks().invariants().isEmpty()) {
-            words(out, "invariants", header.checks().invariants().stream().map(HeaderFormat::word));
-        }
-        if (!header.checks().skipped().isEmpty()) {
-            words(out, "skip-invariants", header.checks().skipped().stream().map(HeaderFormat::word));
-        }
-        if (!header.servers().isEmpty()) {
-            words(out, "servers", header.servers().stream().map(HeaderFormat::word));
-        }
+        words(out, "invariants", header.checks().invariants().stream().map(HeaderFormat::word));
+        words(out, "skip-invariants", header.checks().skipped().stream().map(HeaderFormat::word));
+        words(out, "servers", header.servers().stream().map(HeaderFormat::word));
         if (!header.violation().isEmpty()) {
             entry(out, "violation", header.violation());
         }
@@ -61,7 +50,10 @@ final class HeaderFormat {
     }
 
     private static void words(StringBuilder out, String key, Stream<String> words) {
-        out.append(key).append(": ").append(words.collect(Collectors.joining(" "))).append('\n');
+        List<String> all = words.toList();
+        if (!all.isEmpty()) {
+            out.append(key).append(": ").append(String.join(" ", all)).append('\n');
+        }
     }
 
     /** Returns the text with its spaces escaped. */

@@ -90,7 +90,7 @@ public final class FairEndStrategy implements Strategy {
         if (world.deliveries() >= lastDelivery + periodicDeliveries(world)) {
             return null;
         }
-        Action oldest = world.fairEnd().oldest();
+        Action oldest = world.model().oldest();
         return oldest != null ? oldest : whenIdle(world);
     }
 
@@ -122,7 +122,7 @@ public final class FairEndStrategy implements Strategy {
             fair = true;
             return null;
         }
-        Timer due = world.fairEnd().dueFirst();
+        Timer due = world.model().dueFirst();
         long dueNanos = due == null ? Long.MAX_VALUE : due.deadlineNanos();
         if (timerFired) {
             timerFired = false;

@@ -52,7 +52,7 @@ public final class WarmUp implements Strategy {
 
     /** Returns the next action by the rule of the fair end, or null if nothing is pending. */
     private static Action next(World world) {
-        Action oldest = world.fairEnd().oldest();
-        return oldest != null ? oldest : world.fairEnd().dueFirst();
+        Action oldest = world.model().oldest();
+        return oldest != null ? oldest : world.model().dueFirst();
     }
 }

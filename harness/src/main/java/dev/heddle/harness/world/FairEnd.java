@@ -2,8 +2,6 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.PendingEvents;
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.event.Action;
 import java.util.List;
 
 /** The last phase of an execution or of a round, in which faults stop and a fixed, fair rule chooses every step. */
@@ -77,18 +75,5 @@ public final class FairEnd {
     /** Returns true once the fair end of the current round has begun. */
     public boolean begun() {
         return overNanos != 0;
-    }
-
-    /**
-     * Returns the next action, or null if there is none. In asynchronous time, this is the oldest message or task that
-     * can be delivered. In simulated time, it is the next due event. Never returns an armed timer.
-     */
-    public Action oldest() {
-        return pendingEvents.time().oldest();
-    }
-
-    /** Returns the timer that is due first, or null. Other timers may be allowed to fire before it. */
-    public Timer dueFirst() {
-        return pendingEvents.time().dueFirst();
     }
 }

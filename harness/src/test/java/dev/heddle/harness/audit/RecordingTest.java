@@ -3,7 +3,7 @@ package dev.heddle.harness.audit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.audit.TraceComparison.Verdict;
+import dev.heddle.harness.audit.TraceComparison.Difference;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Strategies;
@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ class RecordingTest {
         return lines;
     }
 
-    private static Verdict compare(List<String> one, List<String> other) throws IOException {
+    private static Optional<Difference> compare(List<String> one, List<String> other) throws IOException {
         return TraceComparison.compare(
                 new StringReader(String.join("\n", one)), new StringReader(String.join("\n", other)));
     }
@@ -36,8 +37,8 @@ class RecordingTest {
     void reusedAndFreshSystemsGiveEqualRecordings() throws IOException {
         ToyTarget target = ToyTarget.of(3, Bug.VOTES_TWICE);
         List<String> once = campaign(target, OPTIONS);
-        Verdict verdict = compare(once, campaign(target, OPTIONS.withFreshSystems(true)));
-        assertTrue(verdict.difference().isEmpty(), verdict::toString);
+        Optional<Difference> verdict = compare(once, campaign(target, OPTIONS.withFreshSystems(true)));
+        assertTrue(verdict.isEmpty(), verdict::toString);
         assertEquals(5, once.stream().filter(l -> l.startsWith("execution ")).count());
         assertEquals(5, once.stream().filter(l -> l.startsWith("ended ")).count());
     }
@@ -46,8 +47,8 @@ class RecordingTest {
     void stateThatLeaksIsFound() throws IOException {
         AtomicInteger leak = new AtomicInteger();
         ToyTarget target = ToyTarget.of(3, Bug.NONE).withClaimSuffix(() -> " " + leak.incrementAndGet());
-        Verdict verdict = compare(campaign(target, OPTIONS), campaign(target, OPTIONS));
-        TraceComparison.Difference difference = verdict.difference().orElseThrow();
+        Optional<Difference> verdict = compare(campaign(target, OPTIONS), campaign(target, OPTIONS));
+        Difference difference = verdict.orElseThrow();
         assertTrue(difference.first().contains("claim 1"), difference::toString);
         assertTrue(difference.suspects().contains(Suspects.RANDOM), difference::toString);
     }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.audit.TraceComparison.Difference;
-import dev.heddle.harness.audit.TraceComparison.Verdict;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
@@ -12,22 +11,21 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TraceComparisonTest {
-    private static Verdict compare(String one, String other) throws IOException {
+    private static Optional<Difference> compare(String one, String other) throws IOException {
         return TraceComparison.compare(new StringReader(one), new StringReader(other));
     }
 
     @Test
     void equalRecordingsHaveNoDifference() throws IOException {
-        assertEquals(new Verdict(2, Optional.empty()), compare("a\nb\n", "a\nb\n"));
-        assertEquals(new Verdict(0, Optional.empty()), compare("", ""));
+        assertEquals(Optional.empty(), compare("a\nb\n", "a\nb\n"));
+        assertEquals(Optional.empty(), compare("", ""));
     }
 
     @Test
     void theFirstDifferenceIsNamedWithItsPlace() throws IOException {
         String same = "execution 0\nx\nexecution 1\n1\n2\n3\n4\n5\n6\n";
-        Verdict verdict = compare(same + "a\nz\n", same + "b\ny\n");
-        Difference difference = verdict.difference().orElseThrow();
-        assertEquals(9, verdict.equalLines());
+        Optional<Difference> verdict = compare(same + "a\nz\n", same + "b\ny\n");
+        Difference difference = verdict.orElseThrow();
         assertEquals(10, difference.line());
         assertEquals("execution 1", difference.execution());
         assertEquals(List.of("2", "3", "4", "5", "6"), difference.context());
@@ -38,10 +36,10 @@ class TraceComparisonTest {
 
     @Test
     void aRecordingThatEndsEarlyDiffers() throws IOException {
-        Difference longer = compare("a\n", "a\nb\n").difference().orElseThrow();
+        Difference longer = compare("a\n", "a\nb\n").orElseThrow();
         assertEquals(null, longer.first());
         assertEquals("b", longer.second());
-        Difference shorter = compare("a\nb\n", "a\n").difference().orElseThrow();
+        Difference shorter = compare("a\nb\n", "a\n").orElseThrow();
         assertEquals("b", shorter.first());
         assertEquals(null, shorter.second());
     }

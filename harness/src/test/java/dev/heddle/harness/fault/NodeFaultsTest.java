@@ -157,7 +157,7 @@ class NodeFaultsTest {
         ToyMessage first = bench.send("n1", "n2", "first");
         bench.send("n2", "n1", "second");
         assertTrue(bench.follow("corrupt n2 -> n1 second #1 variant 1"));
-        assertSame(first, bench.world.fairEnd().oldest());
+        assertSame(first, bench.world.model().oldest());
     }
 
     @Test

@@ -121,7 +121,7 @@ class CoordinatorTest {
                     StepListener.NONE);
             Violation violation = assertInstanceOf(Outcome.Violated.class, outcome).violation();
             assertEquals("nothing-thrown IllegalStateException", violation.shape());
-            assertEquals(3, coordinator.world().history().performed().size());
+            assertEquals(3, coordinator.world().history().events().size());
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
@@ -45,7 +46,7 @@ class CommandMoveTest {
 
     private void answer(String node, String text) {
         bench.follow("command c1 -> " + node + " ask");
-        bench.world.port().respond(new Response(bench.at(node), bench.at("c1"), 0, text));
+        bench.world.port().respond(new Response(bench.at(node), bench.at("c1"), 0, new Reply(text)));
     }
 
     @Test
@@ -66,7 +67,7 @@ class CommandMoveTest {
     @Test
     void aClientThatWasNotServedAsksAnyNode() {
         bench.follow("command c2 -> n3 ask");
-        bench.world.port().respond(new Response(bench.at("n3"), bench.at("c2"), 0, "yes"));
+        bench.world.port().respond(new Response(bench.at("n3"), bench.at("c2"), 0, new Reply("yes")));
         assertEquals(0.25, shareOfN3(ASKING), 0.05);
     }
 

@@ -8,6 +8,7 @@ import dev.heddle.harness.disk.TornRecord;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import java.util.List;
@@ -153,7 +154,7 @@ final class ToyNode implements NodeView {
             receive(new ToyMessage(
                     port.running(), log, letter.from().name() + " " + text, letter.about(), system::receive));
         } else {
-            port.respond(new Response(node.endpoint(), letter.from(), letter.about(), "no leader: " + text));
+            port.respond(new Response(node.endpoint(), letter.from(), letter.about(), new Reply("no leader: " + text)));
         }
     }
 
@@ -164,7 +165,7 @@ final class ToyNode implements NodeView {
         node.disk().write("note " + clientAndText.substring(space + 1));
         node.disk().sync();
         Endpoint client = world.client(clientAndText.substring(0, space));
-        port.respond(new Response(log, client, letter.about(), "ok " + clientAndText.substring(space + 1)));
+        port.respond(new Response(log, client, letter.about(), new Reply("ok " + clientAndText.substring(space + 1))));
     }
 
     private void tell(Endpoint to, String text) {

@@ -12,6 +12,7 @@ import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.ClientEvent.Answered;
 import dev.heddle.harness.invariant.ClientEvent.Invoked;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
@@ -44,8 +45,9 @@ class ClientHistoryTest {
     void anAnswerSaysWhichOperationItAnswers() {
         command("c1", "n1", "a");
         command("c2", "n1", "b");
-        world.port().respond(new Response(bench.at("n2"), world.client("c2"), 1, "done"));
-        world.port().respond(new Response(bench.at("n2"), world.client("c2"), Response.NO_OPERATION, "by the way"));
+        world.port().respond(new Response(bench.at("n2"), world.client("c2"), 1, new Reply("done")));
+        world.port().respond(
+                new Response(bench.at("n2"), world.client("c2"), Response.NO_OPERATION, new Reply("by the way")));
         List<ClientEvent> events = world.clients();
         assertEquals(List.of(new Answered(1, "c2", 1, "done")), events.subList(2, events.size()));
     }
@@ -54,7 +56,7 @@ class ClientHistoryTest {
     void aNodeThatIsDownAnswersNothing() {
         command("c1", "n1", "a");
         bench.crash("n1");
-        world.port().respond(new Response(bench.at("n1"), world.client("c1"), 0, "done"));
+        world.port().respond(new Response(bench.at("n1"), world.client("c1"), 0, new Reply("done")));
         assertEquals(1, world.clients().size());
     }
 

@@ -20,6 +20,7 @@ import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
@@ -91,7 +92,7 @@ class NodeLifecycleTest {
             bench.send("n1", "n2", "too late");
             bench.arm("n1", "too late", 0);
             bench.submit("n1", "too late");
-            world.port().respond(new Response(endpoint, bench.at("c1"), 0, "too late"));
+            world.port().respond(new Response(endpoint, bench.at("c1"), 0, new Reply("too late")));
             world.port().failed(new Failure(node.index(), "n1", new IllegalStateException("in postStop")));
         };
         bench.crash("n1");
@@ -220,7 +221,7 @@ class NodeLifecycleTest {
         assertEquals(0, world.upCount() + world.channelCount() + world.timerCount() + world.network().cuts());
         assertEquals(0, world.deliveries());
         assertEquals(List.of(), world.ready());
-        assertEquals(List.of(), world.history().performed());
+        assertEquals(List.of(), world.history().events());
         assertNull(world.channel("n1", "n2"));
         assertEquals("reset", bench.log.get(bench.log.size() - 1));
     }

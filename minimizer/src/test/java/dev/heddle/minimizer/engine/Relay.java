@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
@@ -77,7 +78,7 @@ public record Relay(List<String> nodes, long limit, int factor, String unit) imp
             } else if (text.startsWith("sync")) {
                 node.disk().sync();
             } else if (text.startsWith("ask")) {
-                world.port().respond(new Response(to(), from(), Response.NO_OPERATION, "sum of " + factor));
+                world.port().respond(new Response(to(), from(), Response.NO_OPERATION, new Reply("sum of " + factor)));
             } else if (text.startsWith("publish")) {
                 world.log().notes().add(Note.Kind.EVENT, Clause.of("produces %s", ((long[]) node.handle())[0]), "");
             } else if (text.startsWith("version")) {

@@ -125,7 +125,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
     private static Difference difference(Path first, Path other) throws IOException {
         try (Reader a = Files.newBufferedReader(first);
                 Reader b = Files.exists(other) ? Files.newBufferedReader(other) : Reader.nullReader()) {
-            return TraceComparison.compare(a, b).difference().orElse(null);
+            return TraceComparison.compare(a, b).orElse(null);
         }
     }
 

@@ -5,7 +5,6 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
@@ -88,8 +87,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
         try {
             return work.get();
         } catch (Replayer.UnknownNodeException e) {
-            throw new UsageException(
-                    place(e.event()) + ": " + e.getMessage() + Likeness.hint(e.name(), e.known()), e);
+            throw new UsageException(place(e.event()) + ": " + e.getMessage() + e.hint(), e);
         } catch (IllegalArgumentException | HookError e) {
             throw new UsageException(name + ": " + e.getMessage(), e);
         }
