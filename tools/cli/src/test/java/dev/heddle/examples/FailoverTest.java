@@ -15,7 +15,7 @@ class FailoverTest {
 
     @ParameterizedTest
     @Tag("long")
-    @ValueSource(strings = {"remember", "log", "ask", "stabilize", "transaction", "multicast", "facts"})
+    @ValueSource(strings = {"remember", "stabilize"})
     void eachRemedyPreventsBlackHoles(String remedy) {
         Bundled.of("failover").with("controller", remedy).isSilent(400);
     }

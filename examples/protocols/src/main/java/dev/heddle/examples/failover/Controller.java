@@ -18,7 +18,7 @@ abstract class Controller extends AbstractActorWithTimers {
 
     private final Post post;
     private boolean master;
-    private boolean alone;
+    /** The rank of this controller's rules, or 0 while it is the standby. */
     private int generation;
 
     Controller(Post post) {
@@ -33,9 +33,6 @@ abstract class Controller extends AbstractActorWithTimers {
     /** Called when the standby has become the master. */
     void tookOver() {}
 
-    /** Called when the master has lost its standby. */
-    void leftAlone() {}
-
     /** Adds handlers for subclass-specific messages. */
     ReceiveBuilder alsoReceive(ReceiveBuilder messages) {
         return messages;
@@ -43,7 +40,7 @@ abstract class Controller extends AbstractActorWithTimers {
 
     @Override
     public void preStart() {
-        getContext().watch(peer());
+        getContext().watch(post.peer());
     }
 
     @Override
@@ -54,11 +51,14 @@ abstract class Controller extends AbstractActorWithTimers {
                 .build();
     }
 
+    /** Tells the reporting switch to use a port with a working link. */
+    final void route(Report report) {
+        post.switches().get(report.from()).tell(new Forward(generation, bestPort(report)), getSelf());
+    }
+
+    /** Takes over if the crashed controller was the master. */
     private void lostPeer() {
-        alone = true;
-        if (master) {
-            leftAlone();
-        } else {
+        if (!master) {
             master = true;
             generation = AFTER_TAKEOVER;
             tookOver();
@@ -69,21 +69,8 @@ abstract class Controller extends AbstractActorWithTimers {
         return master;
     }
 
-    /** Returns true if the other controller has crashed. */
-    final boolean alone() {
-        return alone;
-    }
-
     final int generation() {
         return generation;
-    }
-
-    final ActorRef peer() {
-        return post.peer();
-    }
-
-    final ActorRef switchNamed(String name) {
-        return post.switches().get(name);
     }
 
     final Collection<ActorRef> switches() {
@@ -91,16 +78,11 @@ abstract class Controller extends AbstractActorWithTimers {
     }
 
     /** Returns the first port with a working link, or 0 if all links are dead. */
-    static int bestPort(Report report) {
+    private static int bestPort(Report report) {
         int port = 1;
         while (report.dead().contains(port)) {
             port++;
         }
         return port <= Switch.PORTS ? port : 0;
-    }
-
-    /** Tells the reporting switch to use a port with a working link. */
-    final void route(Report report) {
-        switchNamed(report.from()).tell(new Forward(generation, bestPort(report)), getSelf());
     }
 }

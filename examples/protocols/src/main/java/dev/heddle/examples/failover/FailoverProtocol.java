@@ -28,19 +28,4 @@ final class FailoverProtocol {
 
     /** Asks a switch for its current report. */
     record Ask() {}
-
-    /** Tells a switch that its reports up to this number have been handled. */
-    record Commit(int number) {}
-
-    /** Tells a switch that there is a new master, which needs all uncommitted reports. */
-    record Promoted() {}
-
-    /** Sends a log entry to the standby. */
-    record Append(Report report) {}
-
-    /** Tells the master that the standby has appended a log entry. */
-    record Appended() {}
-
-    /** Tells the standby that the master has handled a report. */
-    record Acted(Report report) {}
 }

@@ -5,12 +5,7 @@ import java.util.function.Function;
 /** The strategies for preserving dead-link reports across a master crash. */
 enum Remedy {
     REMEMBER(RememberingController::new),
-    LOG(LoggingController::new),
-    ASK(AskingController::new),
-    STABILIZE(StabilizingController::new),
-    TRANSACTION(TransactionalController::new),
-    MULTICAST(GroupController::new),
-    FACTS(DeclaringController::new);
+    STABILIZE(StabilizingController::new);
 
     private final Function<Post, Controller> maker;
 

@@ -3,10 +3,8 @@ package dev.heddle.examples.failover;
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
 import dev.heddle.examples.failover.FailoverProtocol.Ask;
-import dev.heddle.examples.failover.FailoverProtocol.Commit;
 import dev.heddle.examples.failover.FailoverProtocol.Cut;
 import dev.heddle.examples.failover.FailoverProtocol.Forward;
-import dev.heddle.examples.failover.FailoverProtocol.Promoted;
 import dev.heddle.examples.failover.FailoverProtocol.Report;
 import java.util.List;
 import java.util.TreeSet;
@@ -21,7 +19,6 @@ final class Switch extends AbstractActor {
     private int port = 1;
     private int generation;
     private int reports;
-    private int committed;
 
     Switch(String name, List<ActorRef> controllers) {
         this.name = name;
@@ -44,25 +41,18 @@ final class Switch extends AbstractActor {
                 .match(Cut.class, cut -> lost(cut.port()))
                 .match(Forward.class, this::obey)
                 .match(Ask.class, ask -> getSender().tell(report(), getSelf()))
-                .match(Commit.class, commit -> committed = Math.max(committed, commit.number()))
-                .match(Promoted.class, promoted -> retry())
                 .build();
-    }
-
-    private void lost(int cut) {
-        if (dead.add(cut)) {
-            reports++;
-            controllers.forEach(c -> c.tell(report(), getSelf()));
-        }
     }
 
     private Report report() {
         return new Report(name, reports, dead());
     }
 
-    private void retry() {
-        if (committed < reports) {
-            getSender().tell(report(), getSelf());
+    /** Reports a dead link to both controllers, once. */
+    private void lost(int cut) {
+        if (dead.add(cut)) {
+            reports++;
+            controllers.forEach(c -> c.tell(report(), getSelf()));
         }
     }
 
