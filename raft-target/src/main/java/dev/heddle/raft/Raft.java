@@ -6,7 +6,6 @@ import dev.heddle.raft.client.TransferLeadership;
 import dev.heddle.raft.config.RaftTimer;
 import dev.heddle.raft.log.ClientCommand;
 import dev.heddle.raft.log.Membership;
-import dev.heddle.raft.log.OpenSession;
 import dev.heddle.raft.quorum.Votes;
 import dev.heddle.raft.storage.Recovered;
 import java.util.List;
@@ -106,11 +105,6 @@ public final class Raft {
      */
     public RaftState command(RaftState state, ClientCommand command, long nowNanos, Effects effects) {
         return acceptsCommands(state) ? replication.append(state, command, nowNanos, effects) : state;
-    }
-
-    /** Opens a session (thesis §6.3). Returns {@code state} unchanged if this server does not accept commands. */
-    public RaftState openSession(RaftState state, long nowNanos, Effects effects) {
-        return acceptsCommands(state) ? replication.append(state, new OpenSession(), nowNanos, effects) : state;
     }
 
     private static boolean acceptsCommands(RaftState state) {

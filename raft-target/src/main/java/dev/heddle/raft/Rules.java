@@ -315,14 +315,6 @@ public class Rules {
         return sequence <= lastSequence && !has(Bug.DUPLICATE_APPLY);
     }
 
-    /**
-     * Returns true if a command with an unknown session implicitly opens that session. This is unsafe if sessions are
-     * limited, because the session may have been evicted after the command was first applied.
-     */
-    public boolean beginsSession(boolean sessionsAreLimited) {
-        return !sessionsAreLimited;
-    }
-
     /** Returns true if the committed entry at {@code index} is the entry appended for a client in {@code term}. */
     public boolean isCommitted(Log log, long index, long term) {
         return log.matches(index, term);

@@ -23,7 +23,6 @@ import dev.heddle.raft.log.ClientCommand;
 import dev.heddle.raft.log.Entries;
 import dev.heddle.raft.log.Log;
 import dev.heddle.raft.log.Membership;
-import dev.heddle.raft.log.OpenSession;
 import dev.heddle.raft.machine.StateMachine;
 import dev.heddle.raft.storage.InMemoryStorage;
 import dev.heddle.raft.storage.JournalRecord;
@@ -311,29 +310,6 @@ class RaftActorTest {
         expect("Committed{index=6}", client);
         n1.tell(new ChangeMembership(THREE), peers.get("client"));
         n1.tell(new RequestVote(2, "n2", 6, 1), ActorRef.noSender());
-        expect("NotLeader{leader=none}", client);
-    }
-
-    @Test
-    void aSessionAcceptsCommandsUntilANewSessionEvictsIt() throws Exception {
-        BlockingQueue<Object> client = probe("client");
-        ActorRef n1 = leader(RaftFeatures.figure2().withMaxSessions(1), new InMemoryStorage());
-        n1.tell(new OpenSession(), peers.get("client"));
-        n1.tell(stored(1, 0), ActorRef.noSender());
-        expect("Committed{index=1 result=1}", client);
-        n1.tell(new ClientCommand("1", 1, "append a"), peers.get("client"));
-        n1.tell(stored(2, 0), ActorRef.noSender());
-        expect("Committed{index=2 result=1}", client);
-        n1.tell(new OpenSession(), peers.get("client"));
-        n1.tell(new ClientCommand("1", 1, "append a"), peers.get("client"));
-        n1.tell(stored(4, 0), ActorRef.noSender());
-        expect("Committed{index=3 result=3}", client);
-        expect("SessionExpired{session=1}", client);
-        n1.tell(new ClientRead("read"), peers.get("client"));
-        n1.tell(stored(4, 1), ActorRef.noSender());
-        expect("Result{[a]}", client);
-        n1.tell(new RequestVote(2, "n2", 4, 1), ActorRef.noSender());
-        n1.tell(new OpenSession(), peers.get("client"));
         expect("NotLeader{leader=none}", client);
     }
 

@@ -22,11 +22,6 @@ import java.util.TreeMap;
 final class Simulation implements SimulatedServer.Surroundings {
 
     private static final int SESSIONS = 3;
-    /**
-     * The highest session name that clients guess. If sessions are limited, they are named after log indexes, so only
-     * some guesses match an open session.
-     */
-    private static final int INDEXES_TRIED = 20;
     private static final String END = "the-end";
     private static final long CONVERGENCE_MICROS = 30_000_000;
 
@@ -188,22 +183,14 @@ final class Simulation implements SimulatedServer.Surroundings {
             last = change + " at " + server.name;
             server.finish(server.raft.changeMembership(
                     server.state, change, ++tickets, server.nowNanos(), server));
-        } else if (world.retries() && limitedSessions() && choice < 7) {
-            last = "open a session at " + server.name;
-            server.finish(server.raft.openSession(server.state, server.nowNanos(), server));
         } else {
             command(server, world.retries() ? sessionCommand() : new ClientCommand("append w" + ++words));
         }
     }
 
-    private boolean limitedSessions() {
-        return world.features().maxSessions() > 0;
-    }
-
     /** Returns either the next command of a random session or a retry of its last command. */
     private ClientCommand sessionCommand() {
-        String session = limitedSessions()
-                ? Integer.toString(1 + random.nextInt(INDEXES_TRIED)) : "s" + random.nextInt(SESSIONS);
+        String session = "s" + random.nextInt(SESSIONS);
         long sequence = sequences.getOrDefault(session, 0L);
         if (sequence == 0 || random.nextInt(3) == 0) {
             sequences.put(session, ++sequence);
@@ -261,8 +248,7 @@ final class Simulation implements SimulatedServer.Surroundings {
             if (leader != null && (!handedIn || random.nextInt(20) == 0)
                     && leader.state.leadership().transferTo() == null) {
                 handedIn = true;
-                ClientCommand again = limitedSessions()
-                        ? new ClientCommand("append " + END + ++words) : new ClientCommand("end", 1, "append " + END);
+                ClientCommand again = new ClientCommand("end", 1, "append " + END);
                 violation = step(leader, server -> command(server, again));
             }
             if (violation == null) {

@@ -91,12 +91,6 @@ class SimulationMutationTest {
             }
         }),
         RETRIES_APPLIED_TWICE("exactly-once", with(Bug.DUPLICATE_APPLY)),
-        FORGOTTEN_SESSIONS_BEGIN_AGAIN("exactly-once", new Rules(Set.of()) {
-            @Override
-            public boolean beginsSession(boolean sessionsAreLimited) {
-                return true;
-            }
-        }),
         NOT_SYNCED("leader-completeness", new Rules(Set.of()) {
             @Override
             public void persist(RaftState before, RaftState after, Storage storage) {

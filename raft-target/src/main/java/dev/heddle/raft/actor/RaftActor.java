@@ -15,7 +15,6 @@ import dev.heddle.raft.config.RaftTimer;
 import dev.heddle.raft.log.ClientCommand;
 import dev.heddle.raft.log.Log;
 import dev.heddle.raft.log.Membership;
-import dev.heddle.raft.log.OpenSession;
 import dev.heddle.raft.machine.StateMachine;
 import dev.heddle.raft.storage.Recovered;
 import dev.heddle.raft.storage.StorageException;
@@ -27,7 +26,7 @@ import java.util.Random;
  * An actor that runs one server of a Raft cluster. It makes the state of {@link Raft} durable, and only then sends
  * messages, sets timers, applies committed entries and answers clients.
  *
- * <p>It accepts {@link RaftMessage} from other servers, and {@link ClientCommand}, {@link OpenSession},
+ * <p>It accepts {@link RaftMessage} from other servers, and {@link ClientCommand},
  * {@link ClientRead}, {@link ChangeMembership} and {@link TransferLeadership} from clients, which receive a
  * {@link ClientReply}. It stops if its storage throws a {@link StorageException}. Exceptions of the state machine are
  * left to the supervisor; a restarted server continues from its storage.
@@ -51,8 +50,7 @@ public final class RaftActor extends AbstractActorWithTimers {
     public RaftActor(RaftConfig config) {
         this.config = config;
         this.raft = new Raft(config.setup());
-        this.applied = new AppliedState(config.stateMachine().get(), config.rules(),
-                config.features().maxSessions());
+        this.applied = new AppliedState(config.stateMachine().get(), config.rules());
         this.clients = new WaitingClients(config.rules());
         this.needsClock = config.features().needClock();
         this.electionMinMillis = config.timing().electionMin().toMillis();
@@ -117,8 +115,6 @@ public final class RaftActor extends AbstractActorWithTimers {
             finish(before, raft.receive(before, message, nowNanos(), outbox));
         } else if (input instanceof ClientCommand command) {
             finishAppending(before, raft.command(before, command, nowNanos(), outbox));
-        } else if (input instanceof OpenSession) {
-            finishAppending(before, raft.openSession(before, nowNanos(), outbox));
         } else if (input instanceof ClientRead read) {
             finish(before, raft.read(before, clients.register(read, getSender()), nowNanos(), outbox));
         } else if (input instanceof ChangeMembership change) {
@@ -241,12 +237,10 @@ public final class RaftActor extends AbstractActorWithTimers {
             applied.restore(log.snapshot().data());
         }
         long first = Math.max(alreadyApplied, log.baseIndex()) + 1;
-        AppliedState.Result[] results = new AppliedState.Result[(int) (after.lastApplied() - first) + 1];
+        String[] results = new String[(int) (after.lastApplied() - first) + 1];
         for (long index = first; index <= after.lastApplied(); index++) {
             results[(int) (index - first)] = applied.apply(index, log.entryAt(index).command());
         }
-        if (clients.waitForEntries()) {
-            clients.answerApplied(after, results, getSelf());
-        }
+        clients.answerApplied(after, results, getSelf());
     }
 }

@@ -23,7 +23,6 @@ import java.util.function.Supplier;
  * @param stateMachine creates a new state machine each time the actor starts
  * @param timing the timeouts and intervals
  * @param rules the algorithm's decisions
- * @param members the names of the servers that are members when the cluster starts for the first time (§6)
  * @param features the features beyond Figure 2
  */
 public record RaftConfig(
@@ -34,12 +33,10 @@ public record RaftConfig(
         Supplier<? extends StateMachine> stateMachine,
         RaftTiming timing,
         Rules rules,
-        List<String> members,
         RaftFeatures features) {
 
     public RaftConfig {
         servers = List.copyOf(servers);
-        members = List.copyOf(members);
     }
 
     /**
@@ -47,41 +44,31 @@ public record RaftConfig(
      */
     public static RaftConfig of(String self, List<String> servers, Function<String, ActorRef> peers) {
         return new RaftConfig(self, servers, peers, new InMemoryStorage(), WordList::new, RaftTiming.standard(),
-                Rules.correct(), servers, RaftFeatures.figure2());
+                Rules.correct(), RaftFeatures.figure2());
     }
 
     /** Returns the part of this configuration that the algorithm needs. */
     RaftSetup setup() {
-        return new RaftSetup(self, servers, members, features, timing, rules);
+        return new RaftSetup(self, servers, servers, features, timing, rules);
     }
 
     public RaftConfig withStorage(Storage storage) {
-        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, members,
-                features);
+        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, features);
     }
 
     public RaftConfig withStateMachine(Supplier<? extends StateMachine> stateMachine) {
-        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, members,
-                features);
+        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, features);
     }
 
     public RaftConfig withTiming(RaftTiming timing) {
-        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, members,
-                features);
+        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, features);
     }
 
     public RaftConfig withRules(Rules rules) {
-        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, members,
-                features);
-    }
-
-    public RaftConfig withMembers(List<String> members) {
-        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, members,
-                features);
+        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, features);
     }
 
     public RaftConfig withFeatures(RaftFeatures features) {
-        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, members,
-                features);
+        return new RaftConfig(self, servers, peers, storage, stateMachine, timing, rules, features);
     }
 }

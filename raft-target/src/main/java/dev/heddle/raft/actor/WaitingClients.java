@@ -6,7 +6,6 @@ import dev.heddle.raft.Rules;
 import dev.heddle.raft.client.Answer;
 import dev.heddle.raft.client.ClientRead;
 import dev.heddle.raft.client.ClientReply;
-import dev.heddle.raft.log.ClientCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -52,11 +51,6 @@ final class WaitingClients {
         }
     }
 
-    /** Returns true if any client waits for an entry to be applied. */
-    boolean waitForEntries() {
-        return !waiting.isEmpty();
-    }
-
     /**
      * Answers the clients whose index has been applied. An entry of another term at that index means that a later
      * leader has replaced the client's entry, which can no longer be committed. If a snapshot covers the index, the
@@ -64,7 +58,7 @@ final class WaitingClients {
      *
      * @param results the results of the commands applied in this step, in log order, ending at {@code lastApplied}
      */
-    void answerApplied(RaftState state, AppliedState.Result[] results, ActorRef self) {
+    void answerApplied(RaftState state, String[] results, ActorRef self) {
         for (Iterator<Waiting> left = waiting.iterator(); left.hasNext();) {
             Waiting next = left.next();
             if (next.index > state.lastApplied()) {
@@ -82,17 +76,15 @@ final class WaitingClients {
     }
 
     /** Returns the reply to a client whose index has been applied, or null if there is none yet. */
-    private ClientReply reply(RaftState state, Waiting to, AppliedState.Result[] results) {
+    private ClientReply reply(RaftState state, Waiting to, String[] results) {
         if (!rules.isCommitted(state.log(), to.index, to.term)) {
             return new ClientReply.NotLeader(state.leader());
         }
         if (to.change) {
             return changed(state, to);
         }
-        AppliedState.Result result = results[results.length - 1 - (int) (state.lastApplied() - to.index)];
-        return result.sessionExpired() && state.log().entryAt(to.index).command() instanceof ClientCommand command
-                ? new ClientReply.SessionExpired(command.session())
-                : new ClientReply.Committed(to.index, result.text());
+        String result = results[results.length - 1 - (int) (state.lastApplied() - to.index)];
+        return new ClientReply.Committed(to.index, result);
     }
 
     private static ClientReply changed(RaftState state, Waiting change) {

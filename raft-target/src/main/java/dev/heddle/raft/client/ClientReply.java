@@ -55,17 +55,6 @@ public sealed interface ClientReply {
         }
     }
 
-    /**
-     * The command's session is unknown or has expired (thesis §6.3). This attempt and all retries are rejected, but an
-     * earlier attempt may have been applied.
-     */
-    record SessionExpired(String session) implements ClientReply {
-        @Override
-        public String toString() {
-            return "SessionExpired{session=" + session + "}";
-        }
-    }
-
     /** The leader has begun to transfer its leadership. The transfer can still fail. */
     record TransferBegun(String to) implements ClientReply {
         @Override

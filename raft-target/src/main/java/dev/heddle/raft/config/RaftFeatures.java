@@ -13,19 +13,16 @@ import java.time.Duration;
  * @param lease the settings for reads under a leader's lease
  * @param compactEvery the number of applied entries after which a server takes a snapshot (§7); 0 for never
  * @param snapshotChunk the maximum number of characters of a snapshot in one InstallSnapshot
- * @param maxSessions the maximum number of client sessions (thesis §6.3). With a limit, clients open sessions
- *     explicitly, and the least recently used one is evicted. With 0, there is no limit, and a session begins with its
- *     first command.
  */
 public record RaftFeatures(boolean preVote, boolean checkQuorum, boolean fastBackup, Lease lease, int compactEvery,
-        int snapshotChunk, int maxSessions) {
+        int snapshotChunk) {
 
-    private static final RaftFeatures FIGURE_2 = new RaftFeatures(false, false, false, Lease.OFF, 0, 1 << 16, 0);
+    private static final RaftFeatures FIGURE_2 = new RaftFeatures(false, false, false, Lease.OFF, 0, 1 << 16);
 
     public RaftFeatures {
-        if (compactEvery < 0 || snapshotChunk < 1 || maxSessions < 0) {
+        if (compactEvery < 0 || snapshotChunk < 1) {
             throw new IllegalArgumentException("compaction after " + compactEvery + " entries in chunks of "
-                    + snapshotChunk + ", " + maxSessions + " sessions: chunks are at least 1, the others at least 0");
+                    + snapshotChunk + ": chunks are at least 1, entries at least 0");
         }
     }
 
@@ -56,30 +53,26 @@ public record RaftFeatures(boolean preVote, boolean checkQuorum, boolean fastBac
     }
 
     public RaftFeatures withPreVote(boolean preVote) {
-        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, snapshotChunk, maxSessions);
+        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, snapshotChunk);
     }
 
     public RaftFeatures withCheckQuorum(boolean checkQuorum) {
-        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, snapshotChunk, maxSessions);
+        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, snapshotChunk);
     }
 
     public RaftFeatures withFastBackup(boolean fastBackup) {
-        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, snapshotChunk, maxSessions);
+        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, snapshotChunk);
     }
 
     public RaftFeatures withLease(Lease lease) {
-        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, snapshotChunk, maxSessions);
+        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, snapshotChunk);
     }
 
     public RaftFeatures withCompactEvery(int entries) {
-        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, entries, snapshotChunk, maxSessions);
+        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, entries, snapshotChunk);
     }
 
     public RaftFeatures withSnapshotChunk(int characters) {
-        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, characters, maxSessions);
-    }
-
-    public RaftFeatures withMaxSessions(int sessions) {
-        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, snapshotChunk, sessions);
+        return new RaftFeatures(preVote, checkQuorum, fastBackup, lease, compactEvery, characters);
     }
 }

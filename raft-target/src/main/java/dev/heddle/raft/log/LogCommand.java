@@ -1,4 +1,4 @@
 package dev.heddle.raft.log;
 
-/** The content of a log entry: a client's command, a new session, a membership, or a no-op. */
-public sealed interface LogCommand permits ClientCommand, OpenSession, Membership, NoOp {}
+/** The content of a log entry: a client's command, a membership, or a no-op. */
+public sealed interface LogCommand permits ClientCommand, Membership, NoOp {}
