@@ -1,6 +1,8 @@
 package dev.heddle.invariants.raft;
 
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * The entries that were committed at any time of one execution, including the last entries of snapshots. Each is stored
@@ -10,7 +12,6 @@ import java.util.Objects;
  * <p>There may be gaps: a server that starts from a snapshot never shows the entries below it.
  */
 final class Committed {
-    private static final int FIRST_CAPACITY = 16;
     /** The placeholder command of a snapshot's last entry, of which only the term is known. */
     private static final Object COMPACTED = new Object() {
         @Override
@@ -19,15 +20,11 @@ final class Committed {
         }
     };
 
+    private record Known(long term, Object command, int committer, long seenIn) {}
+
     private final RaftLog[] logs;
     private final long[] ends;
-    private long first = 1;
-    private long last;
-    private long[] terms = {};
-    private Object[] commands = {};
-    private long[] seenIn = {};
-    /** The first node that committed the entry, plus one; 0 if no entry is known. */
-    private int[] committers = {};
+    private final NavigableMap<Long, Known> entries = new TreeMap<>();
 
     Committed(int nodes) {
         logs = new RaftLog[nodes];
@@ -53,23 +50,18 @@ final class Committed {
         return Math.max(from, log.firstIndex());
     }
 
-    /** Returns the lowest index that may be known. */
-    long firstIndex() {
-        return first;
-    }
-
-    /** Returns the highest known index, or an index below {@link #firstIndex()} if there is none. */
-    long lastIndex() {
-        return last;
+    /** Returns the known indexes from {@code first} on, in ascending order. */
+    Iterable<Long> indexesFrom(long first) {
+        return entries.navigableKeySet().tailSet(first);
     }
 
     boolean knows(long index) {
-        return index >= first && index <= last && committers[slot(index)] != 0;
+        return entries.containsKey(index);
     }
 
     /** Returns the first node that committed the entry at a known index. */
     int committer(long index) {
-        return committers[slot(index)] - 1;
+        return entries.get(index).committer;
     }
 
     /**
@@ -77,30 +69,29 @@ final class Committed {
      * in that term or before.
      */
     long seenIn(long index) {
-        return seenIn[slot(index)];
+        return entries.get(index).seenIn;
     }
 
     /** Returns the term of the entry at a known index. */
     long term(long index) {
-        return terms[slot(index)];
+        return entries.get(index).term;
     }
 
     /** Returns true if the log holds the committed entry at an index that both have. */
     boolean agrees(RaftLog log, long index) {
-        int slot = slot(index);
-        Object command = commands[slot];
-        return terms[slot] == log.termAt(index)
-                && (command == COMPACTED || Objects.equals(command, log.commandAt(index)));
+        Known known = entries.get(index);
+        return known.term == log.termAt(index)
+                && (known.command == COMPACTED || Objects.equals(known.command, log.commandAt(index)));
     }
 
     /** Returns the text of the committed entry at a known index. */
     String text(long index) {
-        return Logs.text(terms[slot(index)], commands[slot(index)]);
+        return Logs.text(term(index), entries.get(index).command);
     }
 
     /** Adds the log's entry at an unknown index. */
     void add(long index, RaftLog log, int node, long term) {
-        add(index, log.termAt(index), log.commandAt(index), node, term);
+        entries.put(index, new Known(log.termAt(index), log.commandAt(index), node, term));
     }
 
     /**
@@ -114,7 +105,7 @@ final class Committed {
         if (index < 1 || log.termBefore() == RaftLog.UNKNOWN_TERM || knows(index)) {
             return 0;
         }
-        add(index, log.termBefore(), COMPACTED, node, term);
+        entries.put(index, new Known(log.termBefore(), COMPACTED, node, term));
         return index;
     }
 
@@ -124,47 +115,11 @@ final class Committed {
      * @return true if the command was added
      */
     boolean complete(long index, RaftLog log) {
-        int slot = slot(index);
-        if (commands[slot] != COMPACTED || terms[slot] != log.termAt(index)) {
+        Known known = entries.get(index);
+        if (known.command != COMPACTED || known.term != log.termAt(index)) {
             return false;
         }
-        commands[slot] = log.commandAt(index);
+        add(index, log, known.committer, known.seenIn);
         return true;
-    }
-
-    private void add(long index, long entryTerm, Object command, int node, long term) {
-        makeRoom(index);
-        int slot = slot(index);
-        terms[slot] = entryTerm;
-        commands[slot] = command;
-        seenIn[slot] = term;
-        committers[slot] = node + 1;
-    }
-
-    private int slot(long index) {
-        return (int) (index - first);
-    }
-
-    private void makeRoom(long index) {
-        if (last < first) {
-            first = index;
-        }
-        int below = Math.toIntExact(Math.max(0, first - index));
-        int size = Math.toIntExact(Math.max(last, index) - Math.min(first, index) + 1);
-        if (below > 0 || size > terms.length) {
-            int known = last < first ? 0 : slot(last) + 1;
-            int capacity = Math.max(FIRST_CAPACITY, size * 2);
-            terms = moved(terms, new long[capacity], below, known);
-            commands = moved(commands, new Object[capacity], below, known);
-            seenIn = moved(seenIn, new long[capacity], below, known);
-            committers = moved(committers, new int[capacity], below, known);
-        }
-        first = Math.min(first, index);
-        last = Math.max(last, index);
-    }
-
-    private static <A> A moved(A from, A to, int by, int count) {
-        System.arraycopy(from, 0, to, by, count);
-        return to;
     }
 }

@@ -109,9 +109,8 @@ final class LeaderCompleteness extends RaftProperty {
         }
         RaftLog before = leadership.log;
         leadership.log = log;
-        long from = Math.max(committed.firstIndex(), Logs.firstChanged(log, before));
-        for (long index = from; index <= committed.lastIndex(); index++) {
-            if (committed.knows(index) && committed.seenIn(index) < leadership.term && lacks(log, index)) {
+        for (long index : committed.indexesFrom(Logs.firstChanged(log, before))) {
+            if (committed.seenIn(index) < leadership.term && lacks(log, index)) {
                 return violation(cluster, leadership, index);
             }
         }
