@@ -1,2 +1,2 @@
-/** A heartbeat failure detector, with measurements of its wrong suspicions and its detection time. */
+/** A heartbeat failure detector. */
 package dev.heddle.examples.detector;
