@@ -125,6 +125,7 @@ final class RealThread implements ExecutionThreads.Waiter {
         return old;
     }
 
+    /** Returns false if a worker runs within the code of another thread. */
     boolean isOutermost() {
         return outerMounted == null;
     }

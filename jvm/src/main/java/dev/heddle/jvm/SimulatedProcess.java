@@ -37,7 +37,7 @@ public final class SimulatedProcess {
     private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(30);
     final SimulatedJvm jvm;
     final ApplicationThreads threads;
-    private final List<Resource> resources = new ArrayList<>();
+    private final List<Runnable> resources = new ArrayList<>();
     private final List<Runnable> onKill = new ArrayList<>();
     StaticState statics;
     ClassLoader loader;
@@ -56,7 +56,7 @@ public final class SimulatedProcess {
     private final Map<String, PeerCheck> peerChecks = new LinkedHashMap<>();
     private final Node node;
     private final int incarnation;
-    private final Workers workers = new Workers(this, "main");
+    private final Workers workers = new Workers(this, "main", null);
     private final Map<Object, Object> singletons = new HashMap<>();
     private Object attachment;
 
@@ -72,11 +72,6 @@ public final class SimulatedProcess {
     public interface ExitHandler {
         /** @param orderly true for {@link System#exit}, false for {@link Runtime#halt}, which runs no shutdown hooks */
         void exits(int status, boolean orderly);
-    }
-
-    /** Something that the operating system takes back when a process ends, such as its open files. */
-    public interface Resource {
-        void release();
     }
 
     SimulatedProcess(SimulatedJvm jvm, Node node, StaticState statics) {
@@ -237,18 +232,9 @@ public final class SimulatedProcess {
         return statics;
     }
 
-    /** Returns the process's only resource of a class. Creates it on first use, and releases it at the end. */
-    public <T extends Resource> T resource(Class<T> type, Supplier<T> factory) {
-        return singleton(type, () -> {
-            T created = factory.get();
-            resources.add(created);
-            return created;
-        });
-    }
-
     /** Releases a resource when the process ends. The background process ends with each execution. */
-    public void releaseAtEnd(Resource resource) {
-        resources.add(resource);
+    public void releaseAtEnd(Runnable release) {
+        resources.add(release);
     }
 
     /**
@@ -453,8 +439,7 @@ public final class SimulatedProcess {
     }
 
     void releaseResources() {
-        resources.forEach(Resource::release);
-        resources.forEach(resource -> singletons.remove(resource.getClass()));
+        resources.forEach(Runnable::run);
         resources.clear();
     }
 

@@ -136,11 +136,6 @@ public final class SimulatedThread {
         beginRunning();
     }
 
-    /** Returns false if a worker runs within the code of another thread. */
-    boolean isOutermost() {
-        return real.isOutermost();
-    }
-
     void unmount() {
         state = State.ENDED;
         process.jvm.locks.ended(this);

@@ -20,11 +20,7 @@ final class Workers {
     private int count;
     private long turns;
 
-    /** Creates the threads that belong to no pool. */
-    Workers(SimulatedProcess process, String name) {
-        this(process, name, null);
-    }
-
+    /** @param pool null for the threads that belong to no pool */
     Workers(SimulatedProcess process, String name, Pool pool) {
         this.process = process;
         this.name = name;
@@ -82,7 +78,7 @@ final class Workers {
 
     private void giveBack(SimulatedThread worker) {
         try {
-            if (worker.isOutermost()) {
+            if (worker.real.isOutermost()) {
                 process.jvm.runDeferred();
             }
         } finally {

@@ -3,7 +3,6 @@ package dev.heddle.jvm.io;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.files.Device;
 import dev.heddle.jvm.files.Errno;
@@ -17,8 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
@@ -90,7 +87,7 @@ public final class Descriptors {
             return FIRST + device.source.ordinal();
         }
         int number = FIRST_OF_FILES + Math.floorMod(OPENED.getAndIncrement(), Integer.MAX_VALUE - FIRST_OF_FILES);
-        Carrier.current().fileOwner().resource(OfProcess.class, OfProcess::new).numbers.add(number);
+        Carrier.current().fileOwner().releaseAtEnd(() -> close(number));
         OPEN.put(number, file);
         return number;
     }
@@ -146,15 +143,5 @@ public final class Descriptors {
     /** Writes all remaining bytes of a buffer, and returns their number. */
     static int write(int number, ByteBuffer from) throws ErrnoException {
         return isDevice(number) ? from.remaining() : file(number).write(from);
-    }
-
-    /** The descriptors that a process has opened. */
-    private static final class OfProcess implements SimulatedProcess.Resource {
-        final List<Integer> numbers = new ArrayList<>();
-
-        @Override
-        public void release() {
-            numbers.forEach(Descriptors::close);
-        }
     }
 }

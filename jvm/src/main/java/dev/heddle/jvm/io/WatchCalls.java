@@ -1,7 +1,6 @@
 package dev.heddle.jvm.io;
 
 import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.files.Directory;
 import dev.heddle.jvm.files.SimulatedWatchService;
@@ -14,7 +13,6 @@ import java.nio.file.WatchEvent;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The interceptions that give a process watch services for its own files. */
@@ -30,7 +28,7 @@ public final class WatchCalls {
     public static WatchService newWatchService() {
         Carrier.current().dependsOnProcess();
         SimulatedWatchService service = new SimulatedWatchService(new WaitingThreads());
-        Carrier.current().fileOwner().resource(OfProcess.class, OfProcess::new).services.add(service);
+        Carrier.current().fileOwner().releaseAtEnd(service::abandon);
         return service;
     }
 
@@ -47,15 +45,5 @@ public final class WatchCalls {
         Directory directory =
                 Unix.transfer(() -> Descriptors.files().locate(folder.toAbsolutePath().toString(), true).asDirectory());
         return ((SimulatedWatchService) service).register(folder, directory, List.of(kinds));
-    }
-
-    /** The watch services that a process has created. */
-    private static final class OfProcess implements SimulatedProcess.Resource {
-        final List<SimulatedWatchService> services = new ArrayList<>();
-
-        @Override
-        public void release() {
-            services.forEach(SimulatedWatchService::abandon);
-        }
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * {@link System#gc}. Until then, this class keeps their objects alive, because the moments of real collections cannot
  * be repeated.
  */
-final class Collector implements SimulatedProcess.Resource {
+final class Collector {
     /** The threads that wait for a reference queue. */
     final WaitingThreads waiting = new WaitingThreads();
 
@@ -30,6 +30,10 @@ final class Collector implements SimulatedProcess.Resource {
         Runnable cleaner;
     }
 
+    Collector() {
+        SimulatedProcess.current().releaseAtEnd(() -> watched.clear());
+    }
+
     /**
      * Keeps an object alive until the process asks for a collection.
      *
@@ -40,11 +44,6 @@ final class Collector implements SimulatedProcess.Resource {
         one.object = object;
         one.cleaner = cleaner;
         watched.add(one);
-    }
-
-    @Override
-    public void release() {
-        watched.clear();
     }
 
     void collect() {

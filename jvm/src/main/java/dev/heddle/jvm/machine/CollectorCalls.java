@@ -57,7 +57,7 @@ public final class CollectorCalls {
     }
 
     private static Collector collector() {
-        return SimulatedProcess.current().resource(Collector.class, Collector::new);
+        return SimulatedProcess.current().singleton(Collector.class, Collector::new);
     }
 
     @Intercept.BeforeCall({"java.lang.ref.WeakReference.<init>", "java.lang.ref.PhantomReference.<init>"})
