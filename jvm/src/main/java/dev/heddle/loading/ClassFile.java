@@ -4,20 +4,18 @@ import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.objectweb.asm.ClassReader;
 
-/**
- * The facts that are read from a class file without parsing its code.
- *
- * @param superclass the name of the superclass, with slashes
- * @param mentionsMarker true if the constant pool has a text that was looked for
- */
-record ClassFile(String superclass, boolean mentionsMarker) {
+/** The facts that are read from a class file without parsing its code. */
+final class ClassFile {
 
     private static final int MAGIC = 0xCAFEBABE;
     private static final int HEADER = 8;
     private static final int TEXT = 1;
+
+    private ClassFile() {}
 
     /** Returns the Java version that a class was compiled for, or 0 if the bytes are not those of a class. */
     static int javaVersion(byte[] bytes) {
@@ -27,27 +25,18 @@ record ClassFile(String superclass, boolean mentionsMarker) {
 
     /** Returns the direct interfaces of a class, with slashes. Returns none for an interface, or for invalid bytes. */
     static List<String> interfaces(byte[] bytes) {
-        try {
-            ClassReader reader = new ClassReader(bytes);
-            return Modifier.isInterface(reader.getAccess()) ? List.of() : List.of(reader.getInterfaces());
-        } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
-            return List.of();
-        }
+        return read(bytes, List.of(),
+                reader -> Modifier.isInterface(reader.getAccess()) ? List.of() : List.of(reader.getInterfaces()));
     }
 
-    /**
-     * Reads the constant pool and the header.
-     *
-     * @param isMarker accepts the texts to look for among the constants
-     * @throws IllegalArgumentException if the bytes are not those of a class
-     */
-    static ClassFile read(byte[] bytes, Predicate<String> isMarker) {
-        try {
-            ClassReader reader = new ClassReader(bytes);
-            return new ClassFile(reader.getSuperName(), mentions(reader, bytes, isMarker));
-        } catch (IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("not a complete class file", e);
-        }
+    /** Returns the name of the superclass, with slashes, or null for invalid bytes. */
+    static String superclass(byte[] bytes) {
+        return read(bytes, null, ClassReader::getSuperName);
+    }
+
+    /** Returns true if the bytes are valid, and the constant pool has a string that {@code isMarker} accepts. */
+    static boolean mentions(byte[] bytes, Predicate<String> isMarker) {
+        return read(bytes, false, reader -> mentions(reader, bytes, isMarker));
     }
 
     private static boolean mentions(ClassReader reader, byte[] bytes, Predicate<String> isMarker) {
@@ -59,5 +48,14 @@ record ClassFile(String superclass, boolean mentionsMarker) {
             }
         }
         return false;
+    }
+
+    private static <T> T read(byte[] bytes, T ifInvalid, Function<ClassReader, T> query) {
+        try {
+            return query.apply(new ClassReader(bytes));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
+            // The rewriter reports such a class if it is loaded.
+            return ifInvalid;
+        }
     }
 }

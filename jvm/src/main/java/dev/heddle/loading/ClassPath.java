@@ -122,16 +122,6 @@ final class ClassPath implements AutoCloseable {
         return entries.stream().filter(entry -> entry.has(resource)).map(entry -> entry.url(resource)).toList();
     }
 
-    /** Returns the position of an entry. */
-    int indexOf(ClassPathEntry entry) {
-        for (int index = 0; index < entries.size(); index++) {
-            if (entries.get(index) == entry) {
-                return index;
-            }
-        }
-        return -1;
-    }
-
     List<ClassPathEntry> entries() {
         return entries;
     }

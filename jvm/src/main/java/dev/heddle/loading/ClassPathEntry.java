@@ -4,7 +4,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -22,7 +21,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** One folder or jar of a class path. */
-sealed interface ClassPathEntry {
+sealed interface ClassPathEntry extends AutoCloseable {
 
     static ClassPathEntry open(Path path) {
         if (Files.isDirectory(path)) {
@@ -63,18 +62,13 @@ sealed interface ClassPathEntry {
     default boolean mentions(String... packages) {
         Predicate<String> isMarker = Stream.of(packages).<Predicate<String>>map(name -> text -> text.startsWith(name))
                 .reduce(Predicate::or).orElseThrow();
-        return classes().anyMatch(name -> {
-            try {
-                return ClassFile.read(read(name), isMarker).mentionsMarker();
-            } catch (IllegalArgumentException unreadable) {
-                return false;
-            }
-        });
+        return classes().anyMatch(name -> ClassFile.mentions(read(name), isMarker));
     }
 
     /** Returns a main attribute of the manifest, or null. */
     String manifestAttribute(Attributes.Name name);
 
+    @Override
     void close();
 
     /** A folder. Its classes are read when it is opened, so that a later build cannot mix old and new classes. */
@@ -119,7 +113,7 @@ sealed interface ClassPathEntry {
             // The URL of a package ends with a slash only if its name does, as in the JDK's class loaders.
             URI uri = path.resolve(resource).toUri();
             boolean keepsSlash = resource.isEmpty() || resource.endsWith("/");
-            return toUrl(keepsSlash ? uri : URI.create(uri.toString().replaceFirst("/$", "")));
+            return Resources.url(keepsSlash ? uri : URI.create(uri.toString().replaceFirst("/$", "")));
         }
 
         @Override
@@ -157,7 +151,7 @@ sealed interface ClassPathEntry {
         public URL url(String resource) {
             String name = file.getJarEntry(resource).getRealName();
             try {
-                return toUrl(URI.create(
+                return Resources.url(URI.create(
                         "jar:" + path.toUri() + "!" + new URI(null, null, "/" + name, null).getRawPath()));
             } catch (URISyntaxException e) {
                 throw new IllegalStateException(e);
@@ -186,14 +180,6 @@ sealed interface ClassPathEntry {
             } catch (IOException e) {
                 throw ClassPath.unreadable(path, e);
             }
-        }
-    }
-
-    private static URL toUrl(URI uri) {
-        try {
-            return uri.toURL();
-        } catch (MalformedURLException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

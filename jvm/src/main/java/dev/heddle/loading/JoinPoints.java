@@ -78,22 +78,14 @@ final class JoinPoints {
     boolean occurIn(String name, byte[] bytes) {
         return all.stream().anyMatch(point -> point.isIn(name)) || ClassFile.interfaces(bytes).stream()
                 .anyMatch(type -> interfaces.stream().anyMatch(type::startsWith))
-                || name.endsWith("$") && withCounters.stream().anyMatch(name::startsWith) && hasCounter(bytes);
+                || name.endsWith("$") && withCounters.stream().anyMatch(name::startsWith)
+                        && ClassFile.mentions(bytes, COUNTERS::contains);
     }
 
     /** Returns true if {@link #requireAll} examines the class with this name, written with dots. */
     boolean areRequiredIn(String className) {
         String name = className.replace('.', '/');
         return required.stream().anyMatch(point -> point.isIn(name));
-    }
-
-    private static boolean hasCounter(byte[] bytes) {
-        try {
-            return ClassFile.read(bytes, COUNTERS::contains).mentionsMarker();
-        } catch (IllegalArgumentException invalid) {
-            // The rewriter reports the class.
-            return false;
-        }
     }
 
     /**
@@ -135,7 +127,7 @@ final class JoinPoints {
      * the name of its class if another class calls the method.
      */
     private static boolean mention(List<byte[]> classes, String method) {
-        return classes.stream().anyMatch(bytes -> ClassFile.read(
-                bytes, constant -> constant.equals(method) || constant.endsWith("$$" + method)).mentionsMarker());
+        return classes.stream().anyMatch(bytes -> ClassFile.mentions(
+                bytes, constant -> constant.equals(method) || constant.endsWith("$$" + method)));
     }
 }

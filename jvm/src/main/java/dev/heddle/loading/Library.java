@@ -75,7 +75,7 @@ enum Library {
     /** Returns true if a folder, or the first jar, refers to the library. */
     boolean isUsedBy(ClassPath classPath) {
         return classPath.entries().stream()
-                .filter(entry -> entry instanceof ClassPathEntry.Folder || classPath.indexOf(entry) == 0)
+                .filter(entry -> entry instanceof ClassPathEntry.Folder || entry == classPath.entries().get(0))
                 .anyMatch(entry -> entry.mentions(folder));
     }
 

@@ -37,12 +37,8 @@ final class NearestNames {
         if (bytes == null || ClassFile.javaVersion(bytes) == 0) {
             return false;
         }
-        try {
-            ClassFile file = ClassFile.read(bytes, text -> text.matches(SCENARIO));
-            return file.mentionsMarker() || isScenario(file.superclass(), classPath);
-        } catch (IllegalArgumentException compiledForNewerJava) {
-            return false;
-        }
+        return ClassFile.mentions(bytes, text -> text.matches(SCENARIO))
+                || isScenario(ClassFile.superclass(bytes), classPath);
     }
 
     private static String simpleName(String name) {

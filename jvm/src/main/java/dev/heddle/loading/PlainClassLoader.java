@@ -1,6 +1,5 @@
 package dev.heddle.loading;
 
-import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -18,15 +17,8 @@ public final class PlainClassLoader extends URLClassLoader {
     private static final ClassLoader HEDDLE = PlainClassLoader.class.getClassLoader();
 
     public PlainClassLoader(List<Path> classPath) {
-        super(classPath.stream().map(PlainClassLoader::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-    }
-
-    static URL url(Path path) {
-        try {
-            return path.toUri().toURL();
-        } catch (IOException e) {
-            throw ClassPath.unreadable(path, e);
-        }
+        super(classPath.stream().map(Path::toUri).map(Resources::url).toArray(URL[]::new),
+                ClassLoader.getPlatformClassLoader());
     }
 
     @Override

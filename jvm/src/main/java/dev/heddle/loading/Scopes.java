@@ -20,6 +20,10 @@ final class Scopes {
 
     private static final String API = "dev/heddle/api/";
 
+    /** The resources by which SLF4J 2 and SLF4J 1 find a backend. */
+    private static final List<String> BACKEND_MARKS =
+            List.of("META-INF/services/org.slf4j.spi.SLF4JServiceProvider", "org/slf4j/impl/StaticLoggerBinder.class");
+
     final ProjectSettings project;
     private final ClassPath classPath;
     /** The {@linkplain #root roots} of the packages that hold the scenarios and tests. */
@@ -35,12 +39,12 @@ final class Scopes {
         server = purpose.server();
         this.classPath = classPath;
         this.library = library;
-        hasLoggingBackend = LoggingBackend.MARKS.stream().anyMatch(resource -> classPath.find(resource) != null);
+        hasLoggingBackend = BACKEND_MARKS.stream().anyMatch(resource -> classPath.find(resource) != null);
         project = readSettings(classPath);
         roots = classPath.entries().stream()
                 .filter(entry -> entry instanceof ClassPathEntry.Folder
                         || entry.path().toString().endsWith("-tests.jar")
-                        || classPath.indexOf(entry) == 0 && entry.mentions(API))
+                        || entry == classPath.entries().get(0) && entry.mentions(API))
                 .flatMap(ClassPathEntry::classes).map(Scopes::root).collect(Collectors.toCollection(HashSet::new));
         if (purpose.mainClass() != null) {
             roots.add(root(purpose.mainClass().replace('.', '/')));

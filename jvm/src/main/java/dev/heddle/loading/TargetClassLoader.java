@@ -39,7 +39,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
 
     private final ClassPath classPath;
     private final String classPathText;
-    private final Scopes scopes;
+    final Scopes scopes;
     private final Map<String, Scope> scopesByName = new ConcurrentHashMap<>();
     private final TargetClasses classes;
     /**
@@ -91,7 +91,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         Object result = SimulatedJvm.outside(() -> {
             try {
-                return load(name, resolve);
+                return load(name);
             } catch (ClassNotFoundException missing) {
                 return missing;
             }
@@ -122,7 +122,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         return scopesByName.computeIfAbsent(className, name -> scopes.of(name.replace('.', '/')));
     }
 
-    private Class<?> load(String name, boolean resolve) throws ClassNotFoundException {
+    private Class<?> load(String name) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
             if (loaded == null) {
@@ -137,9 +137,6 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
                                 : name.startsWith(LOGGING) ? redefine(name) : fallback.loadClass(name);
                     }
                 };
-            }
-            if (resolve) {
-                resolveClass(loaded);
             }
             return loaded;
         }
@@ -210,7 +207,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     }
 
     private ProtectionDomain domainOf(Path source) {
-        return new ProtectionDomain(new CodeSource(PlainClassLoader.url(source), (Certificate[]) null), null);
+        return new ProtectionDomain(new CodeSource(Resources.url(source.toUri()), (Certificate[]) null), null);
     }
 
     /**
@@ -267,9 +264,5 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
 
     static String resourceOf(String className) {
         return className.replace('.', '/') + ".class";
-    }
-
-    Scopes scopes() {
-        return scopes;
     }
 }

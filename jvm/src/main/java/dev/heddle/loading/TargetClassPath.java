@@ -198,11 +198,8 @@ public final class TargetClassPath implements AutoCloseable {
 
     /** Returns the names of the classes in a folder or jar, with dots and sorted. */
     public static List<String> classNames(Path entry) {
-        ClassPathEntry opened = ClassPathEntry.open(entry);
-        try {
+        try (ClassPathEntry opened = ClassPathEntry.open(entry)) {
             return opened.classes().map(ClassPath::className).sorted().toList();
-        } finally {
-            opened.close();
         }
     }
 
@@ -228,6 +225,11 @@ public final class TargetClassPath implements AutoCloseable {
     /** Returns the code of the class path that has defined a class, or empty if another loader has. */
     public static Optional<CodeUnderTest> codeOf(Class<?> type) {
         return type.getClassLoader() instanceof TargetClassLoader own ? Optional.of(own.code) : Optional.empty();
+    }
+
+    /** Returns true if the class path of a loader has its own backend of SLF4J, such as Logback. */
+    public static boolean hasLoggingBackend(ClassLoader loader) {
+        return loader instanceof TargetClassLoader target && target.scopes.hasLoggingBackend;
     }
 
     /** Closes the jars. Classes that are not loaded yet cannot be loaded afterwards. */

@@ -149,11 +149,8 @@ final class TargetClasses {
     }
 
     private static long checksumOf(Path location) {
-        ClassPathEntry entry = ClassPathEntry.open(location);
-        try {
+        try (ClassPathEntry entry = ClassPathEntry.open(location)) {
             return new Checksum().add(entry).value();
-        } finally {
-            entry.close();
         }
     }
 }

@@ -22,7 +22,7 @@ final class WeaverLoader extends URLClassLoader {
     private static WeaverLoader instance;
 
     private WeaverLoader() {
-        super(new URL[] {PlainClassLoader.url(BundledJars.file(FOLDER + "aspectjweaver.jar"))},
+        super(new URL[] {Resources.url(BundledJars.file(FOLDER + "aspectjweaver.jar").toUri())},
                 ClassLoader.getPlatformClassLoader());
     }
 

@@ -24,7 +24,7 @@ class WovenClassesTest {
                 WeaverLoader.newWeaver(aspects.names(), classBytes, (name, woven) -> {});
         Predicate<String> isAdvised = name -> {
             byte[] woven = weaver.apply(name.replace('/', '.'), classBytes.apply(name));
-            return woven != null && ClassFile.read(woven, "aspectOf"::equals).mentionsMarker();
+            return woven != null && ClassFile.mentions(woven, "aspectOf"::equals);
         };
         try (ClassPath akka = ClassPath.open(akkaAndItsBridge())) {
             List<String> missed = akka.classNames().map(name -> name.replace('.', '/'))

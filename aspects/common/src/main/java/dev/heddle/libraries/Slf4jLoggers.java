@@ -3,7 +3,7 @@ package dev.heddle.libraries;
 import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.loading.LoggingBackend;
+import dev.heddle.loading.TargetClassPath;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -36,7 +36,7 @@ public final class Slf4jLoggers {
      */
     public static boolean usesBackend() {
         Carrier carrier = Carrier.current();
-        return LoggingBackend.isIn(Slf4jLoggers.class.getClassLoader())
+        return TargetClassPath.hasLoggingBackend(Slf4jLoggers.class.getClassLoader())
                 && (carrier == null || !carrier.runsSharedInitializer() && carrier.process().environment() != null);
     }
 

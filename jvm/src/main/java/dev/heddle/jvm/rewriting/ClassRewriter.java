@@ -179,7 +179,7 @@ public final class ClassRewriter implements Opcodes {
                 break;
             }
         }
-        Code.surround(type, method, enter, () -> onLock.apply(MONITOREXIT));
+        Code.surround(type, method, enter, () -> onLock.apply(MONITOREXIT), onLock.apply(MONITOREXIT));
     }
 
     /**

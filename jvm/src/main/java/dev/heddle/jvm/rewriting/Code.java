@@ -128,11 +128,6 @@ final class Code implements Opcodes {
         return list;
     }
 
-    /** Surrounds a method's body with instructions, like {@code before; try { body } finally { after }}. */
-    static void surround(ClassNode type, MethodNode method, InsnList before, Supplier<InsnList> after) {
-        surround(type, method, before, after, after.get());
-    }
-
     /** Surrounds a method's body with instructions. If the body throws, {@code failed} runs, and not {@code after}. */
     static void surround(
             ClassNode type, MethodNode method, InsnList before, Supplier<InsnList> after, InsnList failed) {

@@ -4,7 +4,7 @@ import dev.heddle.harness.fuzz.FailureSignature;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.loading.MethodLines;
+import dev.heddle.jvm.lines.MethodLines;
 import dev.heddle.loading.PlainClassLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
