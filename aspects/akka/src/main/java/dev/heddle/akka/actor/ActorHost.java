@@ -7,7 +7,7 @@ import akka.actor.ActorSystemImpl;
 import akka.actor.Cell;
 import akka.dispatch.Dispatcher;
 import akka.dispatch.Envelope;
-import dev.heddle.akka.persistence.PersistenceMessages;
+import dev.heddle.akka.internal.PersistenceMessages;
 import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;

@@ -5,7 +5,7 @@ import akka.actor.Actor;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Adapter;
-import dev.heddle.akka.persistence.PersistentActors;
+import dev.heddle.akka.internal.PersistentActors;
 import dev.heddle.system.reflection.Internals;
 import java.util.function.Supplier;
 

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 final class EventSource {
 
-    private final DatabaseAccess database;
+    private final DatabaseCalls database;
     private final String text;
     /** The time between two fetches of a live query, or null if the query ends with the events that exist now. */
     private final Duration interval;
@@ -36,7 +36,7 @@ final class EventSource {
     }
 
     /** @param text the name of a fetch in schedules */
-    EventSource(DatabaseAccess database, String text, Duration interval) {
+    EventSource(DatabaseCalls database, String text, Duration interval) {
         this.database = database;
         this.text = text;
         this.interval = interval;

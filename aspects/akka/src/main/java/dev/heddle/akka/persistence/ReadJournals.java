@@ -31,8 +31,8 @@ final class ReadJournals {
      *
      * @param name the path of the plugin's settings in {@code config}
      */
-    static Object provider(DatabaseAccess database, ExtendedActorSystem system, Config config, String name) {
-        Queries queries = new SimulatedQueries(database, system, config.getConfig(name));
+    static Object provider(DatabaseCalls database, ExtendedActorSystem system, Config config, String name) {
+        SimulatedQueries queries = new SimulatedQueries(database, system, config.getConfig(name));
         Class<?> plugin = load(config.getConfig(name).getString("class"));
         Object forScala = journal(plugin, "scaladsl", queries);
         Object forJava = journal(plugin, "javadsl", queries);
@@ -46,7 +46,7 @@ final class ReadJournals {
      * Returns an object of the plugin's own class, whose constructor has not run and whose methods an aspect
      * redirects. If there is no such class, returns an object with all standard queries.
      */
-    private static Object journal(Class<?> plugin, String api, Queries queries) {
+    private static Object journal(Class<?> plugin, String api, SimulatedQueries queries) {
         Class<?> own = Stream.ofNullable(plugin).flatMap(type -> Stream.of(type.getMethods()))
                 .filter(method -> method.getName().equals(api + "ReadJournal")).map(Method::getReturnType)
                 .filter(type -> !Modifier.isAbstract(type.getModifiers()))

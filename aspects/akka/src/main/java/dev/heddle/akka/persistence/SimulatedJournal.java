@@ -49,12 +49,12 @@ import java.util.function.Function;
 final class SimulatedJournal extends AddressRef {
     private static final long serialVersionUID = 1;
 
-    private final transient DatabaseAccess database;
+    private final transient DatabaseCalls database;
     private final transient ExtendedActorSystem system;
     private final transient Config config;
     private final boolean keepsReferences;
 
-    SimulatedJournal(DatabaseAccess database, ExtendedActorSystem system, String name, Config config) {
+    SimulatedJournal(DatabaseCalls database, ExtendedActorSystem system, String name, Config config) {
         super(system.provider(), system.provider().rootPath().child("system").child(name));
         this.database = database;
         this.system = system;
@@ -83,7 +83,7 @@ final class SimulatedJournal extends AddressRef {
                 request.persistentActor().tell(new DeleteMessagesSuccess(last), this);
             }, cause -> request.persistentActor().tell(new DeleteMessagesFailure(cause, last), this));
         } else {
-            throw DatabaseAccess.unknown("journal", message.getClass().getName());
+            throw DatabaseCalls.unknown("journal", message.getClass().getName());
         }
     }
 

@@ -17,11 +17,11 @@ import scala.runtime.BoxedUnit;
  * ignored.
  */
 final class SimulatedLease extends Lease {
-    private final DatabaseAccess database;
+    private final DatabaseCalls database;
     private final Holder self;
     private boolean held;
 
-    SimulatedLease(DatabaseAccess database, LeaseSettings settings) {
+    SimulatedLease(DatabaseCalls database, LeaseSettings settings) {
         super(settings);
         this.database = database;
         self = new Holder(settings.ownerName(), database.node(),

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import scala.Option;
 
 /** The standard queries of Akka Persistence, on the simulated database. */
-final class SimulatedQueries implements Queries {
+public final class SimulatedQueries {
 
     private static final String CURRENT = "current";
     private static final String REFRESH = "refresh-interval";
@@ -35,18 +35,18 @@ final class SimulatedQueries implements Queries {
     /** The high half of a UUID of version 1, without its time (RFC 9562). */
     private static final long TIME_UUID = 0x1000;
 
-    private final DatabaseAccess database;
+    private final DatabaseCalls database;
     private final ExtendedActorSystem system;
     private final Config config;
 
     /** @param config the settings of the read journal */
-    SimulatedQueries(DatabaseAccess database, ExtendedActorSystem system, Config config) {
+    SimulatedQueries(DatabaseCalls database, ExtendedActorSystem system, Config config) {
         this.database = database;
         this.system = system;
         this.config = config;
     }
 
-    @Override
+    /** Returns the result of a method of the read journal, in Java's or Scala's API. */
     public Object answer(Method method, Object[] arguments) {
         List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
         String name = method.getName();
@@ -57,7 +57,7 @@ final class SimulatedQueries implements Queries {
         String query = current ? name.substring(CURRENT.length()) : name;
         Object result = answer(query.toLowerCase(Locale.ROOT) + "/" + values.size(), values, events);
         if (result == null) {
-            throw DatabaseAccess.unknown("read journal", method.getDeclaringClass().getSimpleName() + "." + name);
+            throw DatabaseCalls.unknown("read journal", method.getDeclaringClass().getSimpleName() + "." + name);
         }
         return forScala(result, method.getReturnType());
     }
@@ -144,7 +144,7 @@ final class SimulatedQueries implements Queries {
         } else if (offset == Offset.noOffset()) {
             return 0;
         }
-        throw DatabaseAccess.unknown("read journal", "events by tag from a " + offset.getClass().getSimpleName());
+        throw DatabaseCalls.unknown("read journal", "events by tag from a " + offset.getClass().getSimpleName());
     }
 
     /** Converts a result of Java's API if the method belongs to Scala's. */

@@ -37,13 +37,13 @@ import scala.Option;
 final class SimulatedSnapshots extends AddressRef {
     private static final long serialVersionUID = 1;
 
-    private final transient DatabaseAccess database;
+    private final transient DatabaseCalls database;
     private final transient ExtendedActorSystem system;
     private final transient Config config;
     /** False if the application has not configured a store. */
     private final boolean present;
 
-    SimulatedSnapshots(DatabaseAccess database, ExtendedActorSystem system, String name, Config config) {
+    SimulatedSnapshots(DatabaseCalls database, ExtendedActorSystem system, String name, Config config) {
         super(system.provider(), system.provider().rootPath().child("system").child(name));
         this.database = database;
         this.system = system;
@@ -77,7 +77,7 @@ final class SimulatedSnapshots extends AddressRef {
                 return new DeleteSnapshotsSuccess(criteria);
             }, cause -> new DeleteSnapshotsFailure(criteria, cause));
         } else {
-            throw DatabaseAccess.unknown("snapshot store", message.getClass().getName());
+            throw DatabaseCalls.unknown("snapshot store", message.getClass().getName());
         }
     }
 

@@ -22,10 +22,10 @@ import scala.util.Try;
 
 /** A store of durable states in the simulated database. */
 final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableStateStoreProvider {
-    private final DatabaseAccess database;
+    private final DatabaseCalls database;
     private final ExtendedActorSystem system;
 
-    SimulatedStates(DatabaseAccess database, ExtendedActorSystem system) {
+    SimulatedStates(DatabaseCalls database, ExtendedActorSystem system) {
         this.database = database;
         this.system = system;
     }

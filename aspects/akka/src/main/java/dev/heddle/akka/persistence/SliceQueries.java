@@ -22,7 +22,7 @@ import scala.collection.immutable.Map.Map1;
 /** The queries by slice. Akka has them since 2.6.18, so only this class links to them. */
 final class SliceQueries {
 
-    private final DatabaseAccess database;
+    private final DatabaseCalls database;
     private final ExtendedActorSystem system;
     private final Function<StoredEvent, List<PersistentRepr>> adapted;
 
@@ -35,7 +35,7 @@ final class SliceQueries {
     }
 
     SliceQueries(
-            DatabaseAccess database, ExtendedActorSystem system, Function<StoredEvent, List<PersistentRepr>> adapted) {
+            DatabaseCalls database, ExtendedActorSystem system, Function<StoredEvent, List<PersistentRepr>> adapted) {
         this.database = database;
         this.system = system;
         this.adapted = adapted;

@@ -14,7 +14,7 @@ import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.Receiver;
 import dev.heddle.akka.actor.TypedActors;
-import dev.heddle.akka.persistence.PersistentActors;
+import dev.heddle.akka.internal.PersistentActors;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;

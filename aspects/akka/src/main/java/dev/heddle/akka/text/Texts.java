@@ -3,7 +3,7 @@ package dev.heddle.akka.text;
 import akka.actor.FSM;
 import akka.actor.ReceiveTimeout;
 import akka.actor.TimerSchedulerImpl;
-import dev.heddle.akka.persistence.PersistenceMessages;
+import dev.heddle.akka.internal.PersistenceMessages;
 import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.schedule.StableText;

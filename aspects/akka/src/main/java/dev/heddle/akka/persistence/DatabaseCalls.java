@@ -1,9 +1,8 @@
-package dev.heddle.akka.service;
+package dev.heddle.akka.persistence;
 
+import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.akka.persistence.DatabaseAccess;
-import dev.heddle.akka.persistence.Queries;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Node;
@@ -12,6 +11,7 @@ import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.system.journal.Database;
+import dev.heddle.system.journal.StoredEvent;
 import dev.heddle.system.service.ServiceExchange;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,14 +21,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The requests of persistent actors to the simulated database. */
-public final class DatabaseCalls implements DatabaseAccess {
+public final class DatabaseCalls {
     /** The suffix of the endpoint from which the database answers an actor, as in {@code cart/journal}. */
     private static final String JOURNAL = "/journal";
 
     private final ActorHost host;
     private final Port port;
     private final Database database;
-    private final Map<Object, Queries> readJournals = new IdentityHashMap<>();
+    private final Map<Object, SimulatedQueries> readJournals = new IdentityHashMap<>();
     /** The changes that are on their way to the database. */
     private final List<Write> pending = new ArrayList<>();
 
@@ -40,23 +40,29 @@ public final class DatabaseCalls implements DatabaseAccess {
 
     private record Write(Endpoint actor, String text, Runnable arrives, Activity.Handler handler) {}
 
-    @Override
-    public Database database() {
+    /** Returns the database of the current execution. */
+    Database database() {
         return database;
     }
 
-    @Override
-    public String node() {
+    /** Returns the name of the node whose code is running. */
+    String node() {
         return SimulatedThread.currentOwner() == null ? "" : SimulatedThread.currentOwner().node().name();
     }
 
-    @Override
-    public long nowNanos() {
+    /** Returns the virtual time. */
+    long nowNanos() {
         return port.nowNanos();
     }
 
-    @Override
-    public void request(String text, Runnable arrives, Consumer<Throwable> fails) {
+    /**
+     * Sends a request of the running actor to the database. It arrives as a separate event, and is lost if the node
+     * crashes before that.
+     *
+     * @param text the request in schedules
+     * @param fails called instead of {@code arrives} if the request fails
+     */
+    void request(String text, Runnable arrives, Consumer<Throwable> fails) {
         Endpoint actor = SimulatedThread.currentOwner();
         if (actor == null) {
             arrives.run();
@@ -70,8 +76,11 @@ public final class DatabaseCalls implements DatabaseAccess {
         }, fails));
     }
 
-    @Override
-    public void persist(String text, Runnable arrives, Consumer<Throwable> fails) {
+    /**
+     * Sends a request that stores a change, see {@link #request}. If the change is lost after the running handler has
+     * answered a client, {@code answers-are-durable} is violated.
+     */
+    void persist(String text, Runnable arrives, Consumer<Throwable> fails) {
         Endpoint actor = SimulatedThread.currentOwner();
         if (actor == null) {
             arrives.run();
@@ -94,14 +103,14 @@ public final class DatabaseCalls implements DatabaseAccess {
         }
     }
 
-    @Override
-    public void completeWrites() {
+    /** Completes the writes that the running actor sent before it restarted. */
+    void completeWrites() {
         Endpoint actor = SimulatedThread.currentOwner();
         List.copyOf(pending).stream().filter(write -> write.actor() == actor).forEach(this::complete);
     }
 
-    @Override
-    public void afterNextEvent(Duration interval, Runnable poll) {
+    /** Runs code as the running actor, at the first multiple of an interval after the next event is stored. */
+    void afterNextEvent(Duration interval, Runnable poll) {
         Endpoint actor = SimulatedThread.currentOwner();
         SimulatedProcess process = host.process(actor.node());
         long period = Math.max(1, interval.toNanos());
@@ -113,9 +122,27 @@ public final class DatabaseCalls implements DatabaseAccess {
         });
     }
 
-    @Override
-    public Map<Object, Queries> readJournals() {
+    /** Returns the simulated queries for each read journal that was handed to the application. */
+    Map<Object, SimulatedQueries> readJournals() {
         return readJournals;
+    }
+
+    /** Returns the key of an actor's data. File-based plugins store data per node; other plugins share it. */
+    String key(Config plugin, String persistenceId) {
+        boolean files = plugin.getString("class").matches(".*\\.(LeveldbJournal|LocalSnapshotStore)");
+        return files ? node() + " " + persistenceId : persistenceId;
+    }
+
+    /** Returns false for an event in the files of another node. */
+    boolean sees(StoredEvent event) {
+        String persistenceId = event.header().persistenceId();
+        return event.key().equals(persistenceId) || event.key().equals(node() + " " + persistenceId);
+    }
+
+    /** Reports a request that the simulated database does not know, and returns the error that ends the caller. */
+    static Error unknown(String plugin, String request) {
+        return SimulatedThread.current().refuse("sent the simulated " + plugin + " a request that it does not know: "
+                + request, "use only the standard requests of Akka Persistence and its queries");
     }
 
     /** Removes the changes that a crashed node has not stored. */

@@ -1,4 +1,4 @@
-package dev.heddle.akka.service;
+package dev.heddle.akka.persistence;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;

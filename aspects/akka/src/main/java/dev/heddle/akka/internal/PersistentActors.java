@@ -1,4 +1,4 @@
-package dev.heddle.akka.persistence;
+package dev.heddle.akka.internal;
 
 import akka.actor.Actor;
 import akka.actor.ActorSystem;

@@ -1,4 +1,4 @@
-package dev.heddle.akka.persistence;
+package dev.heddle.akka.internal;
 
 import java.util.Set;
 import scala.Product;

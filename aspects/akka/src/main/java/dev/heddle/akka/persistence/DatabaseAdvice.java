@@ -1,12 +1,13 @@
-package dev.heddle.akka.service;
+package dev.heddle.akka.persistence;
 
 import akka.actor.ActorRef;
 import akka.actor.ExtendedActorSystem;
+import akka.coordination.lease.LeaseSettings;
+import akka.persistence.Persistence;
+import akka.persistence.state.DurableStateStoreRegistry;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.akka.persistence.Plugins;
-import dev.heddle.akka.persistence.Queries;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.jdbc.H2Server;
 import dev.heddle.system.reflection.Internals;
@@ -32,13 +33,13 @@ public final class DatabaseAdvice {
 
     /** Returns the simulated journal or snapshot store for a plugin. */
     public static ActorRef plugin(Object persistence, String name, Config config) {
-        if (runsItself(persistence, name, config.atPath(name))) {
+        ExtendedActorSystem system = ((Persistence) persistence).system();
+        if (!(ActorHost.current() instanceof Host host) || runsItself(host, system, name, config.atPath(name))) {
             return null;
         }
         replaces(name);
-        return ActorHost.current() instanceof Host host
-                ? Plugins.create(host.database(), persistence, name, config)
-                : null;
+        return config.hasPath("replay-filter") ? new SimulatedJournal(host.database(), system, name, config)
+                : new SimulatedSnapshots(host.database(), system, name, config);
     }
 
     /**
@@ -48,27 +49,30 @@ public final class DatabaseAdvice {
      * @param name the path of the plugin's configuration
      */
     public static Object provider(Object registry, String name, Config overrides) {
-        if (runsItself(registry, name, overrides)) {
+        ExtendedActorSystem system = Internals.read(registry, ExtendedActorSystem.class);
+        if (!(ActorHost.current() instanceof Host host) || runsItself(host, system, name, overrides)) {
             return null;
         }
         replaces(name);
-        return ActorHost.current() instanceof Host host
-                ? Plugins.createProvider(host.database(), registry, name, overrides)
-                : null;
+        if (registry instanceof DurableStateStoreRegistry) {
+            return new SimulatedStates(host.database(), system);
+        }
+        return ReadJournals.provider(host.database(), system, overrides.withFallback(system.settings().config()), name);
     }
 
     /** Returns the simulated queries of a read journal, or null if the read journal is not simulated. */
-    public static Queries queries(Object readJournal) {
+    public static SimulatedQueries queries(Object readJournal) {
         return ActorHost.current() instanceof Host host ? host.database().readJournals().get(readJournal) : null;
     }
 
     public static Object lease(Object settings) {
-        if (ActorHost.current() instanceof Host host && host.canRunPlugins()
-                && ServerSettings.nameServer(Plugins.settingsOfLease(settings))) {
+        LeaseSettings lease = (LeaseSettings) settings;
+        if (!(ActorHost.current() instanceof Host host)
+                || host.canRunPlugins() && ServerSettings.nameServer(lease.leaseConfig())) {
             return null;
         }
         replaces("the lease");
-        return ActorHost.current() instanceof Host host ? Plugins.createLease(host.database(), settings) : null;
+        return new SimulatedLease(host.database(), lease);
     }
 
     /** Called before a typed persistent actor handles a command. */
@@ -78,11 +82,11 @@ public final class DatabaseAdvice {
         }
     }
 
-    private static boolean runsItself(Object extension, String plugin, Config overrides) {
-        if (!(ActorHost.current() instanceof Host host) || !host.canRunPlugins()) {
+    private static boolean runsItself(Host host, ExtendedActorSystem system, String plugin, Config overrides) {
+        if (!host.canRunPlugins()) {
             return false;
         }
-        Config all = overrides.withFallback(Internals.read(extension, ExtendedActorSystem.class).settings().config());
+        Config all = overrides.withFallback(system.settings().config());
         // The simulated queries would not see the events of a real journal.
         String writer = plugin + ".write-plugin";
         return pointsToDatabase(all, plugin) || all.hasPath(writer) && pointsToDatabase(all, all.getString(writer));
@@ -110,8 +114,7 @@ public final class DatabaseAdvice {
 
     /** Tells the user that a plugin is not tested, unless the plugin is only a placeholder. */
     private static void replaces(String plugin) {
-        if (ActorHost.current() instanceof Host && !plugin.contains("inmem") && !plugin.contains("no-snapshot")
-                && !plugin.startsWith("heddle")) {
+        if (!plugin.contains("inmem") && !plugin.contains("no-snapshot") && !plugin.startsWith("heddle")) {
             ActorHost.current().jvm().port().remark(new Remark(Remark.Topic.REPLACED, plugin));
         }
     }

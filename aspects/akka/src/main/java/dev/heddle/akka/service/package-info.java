@@ -1,2 +1,0 @@
-/** Calls from a node to the simulated database. */
-package dev.heddle.akka.service;
