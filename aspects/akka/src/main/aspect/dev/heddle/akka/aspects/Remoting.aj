@@ -1,7 +1,7 @@
 package dev.heddle.akka.aspects;
 
 import akka.actor.Address;
-import dev.heddle.akka.cluster.RemotingAdvice;
+import dev.heddle.akka.process.RemotingAdvice;
 import dev.heddle.loading.Advises;
 import scala.Option;
 

@@ -4,7 +4,6 @@ import akka.actor.ActorSystemImpl;
 import com.typesafe.config.Config;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.akka.cluster.MemberList;
-import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.system.cluster.NodeAddresses;
 import dev.heddle.system.cluster.SystemAddress;

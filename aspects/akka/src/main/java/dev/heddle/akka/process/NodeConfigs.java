@@ -3,7 +3,6 @@ package dev.heddle.akka.process;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.akka.cluster.ConfigResults;
-import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.persistence.PluginSettings;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.system.cluster.SystemAddress;

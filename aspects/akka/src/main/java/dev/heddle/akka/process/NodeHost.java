@@ -11,7 +11,6 @@ import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.cluster.MemberList;
-import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.cluster.SimulatedDurableStore;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.persistence.DatabaseAdvice;
@@ -138,7 +137,7 @@ final class NodeHost extends RemotingHost
     }
 
     @Override
-    public Object connect(Object system, Object provider) {
+    Object connect(Object system, Object provider) {
         return definition.spec.realRemoting
                 ? null
                 : super.connect(system, provider);

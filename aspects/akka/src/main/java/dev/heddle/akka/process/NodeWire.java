@@ -3,10 +3,8 @@ package dev.heddle.akka.process;
 import akka.actor.ActorPath;
 import akka.actor.ExtendedActorSystem;
 import akka.remote.RemoteActorRefProvider;
-import dev.heddle.akka.cluster.RemotingSettings;
-import dev.heddle.akka.cluster.SimulatedTransport;
-import dev.heddle.akka.cluster.SimulatedTransport.Route;
 import dev.heddle.akka.internal.Conversions;
+import dev.heddle.akka.process.SimulatedTransport.Route;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
@@ -132,9 +130,9 @@ final class NodeWire implements ProcessWire {
     }
 
     /** The connections of one actor system. */
-    private final class SystemWire implements SimulatedTransport.Wire {
+    final class SystemWire {
 
-        private final SystemAddress address;
+        final SystemAddress address;
         /** The messages that arrived while the system was starting. Artery would keep them at their senders. */
         private final List<Consumer<RemoteSystem>> early = new ArrayList<>();
         private RemotingSettings settings;
@@ -160,23 +158,23 @@ final class NodeWire implements ProcessWire {
             listening = true;
         }
 
-        @Override
-        public SystemAddress address() {
-            return address;
-        }
-
         private ProcessWire peer(SystemAddress other) {
             return addresses.at(other) == null ? null : peers.apply(addresses.at(other));
         }
 
-        @Override
-        public RemoteSystem at(SystemAddress other) {
+        /** Returns the transport of the node that is running at an address, or null. */
+        RemoteSystem at(SystemAddress other) {
             ProcessWire peer = peer(other);
             return peer == null ? null : peer.systemAt(other);
         }
 
-        @Override
-        public void send(ActorPath to, Object message, Route route, Consumer<RemoteSystem> arrives) {
+        /**
+         * Sends a message to another node. It is lost if no process runs there.
+         *
+         * @param message the message to show in traces
+         * @param arrives called with the receiver's transport when it arrives
+         */
+        void send(ActorPath to, Object message, Route route, Consumer<RemoteSystem> arrives) {
             SystemAddress target = Conversions.shared(to.address());
             Node owner = addresses.at(target);
             ProcessWire receiver = peer(target);
@@ -228,9 +226,11 @@ final class NodeWire implements ProcessWire {
             return port.nowNanos() + (accepted ? settings.handshakeTimeout() : settings.reconnectTimeout()).toNanos();
         }
 
-        /** Does nothing in a scenario, in which {@link #keep} reports the missing peer instead. */
-        @Override
-        public void ifUnreachable(SystemAddress other, Runnable code) {
+        /**
+         * Runs code if the message that was just sent to an address cannot wait any longer for a system there. Does
+         * nothing in a scenario, in which {@link #keep} reports the missing peer instead.
+         */
+        void ifUnreachable(SystemAddress other, Runnable code) {
             if (!process.hasPeers() && addresses.at(other) == null) {
                 port.arm(new EnvironmentTimer(node, "give-up", giveUpNanos(other), () -> {
                     if (isOpen() && addresses.at(other) == null) {
@@ -262,14 +262,14 @@ final class NodeWire implements ProcessWire {
             }
         }
 
-        @Override
-        public void later(Runnable code) {
+        /** Runs code when the running handler returns or waits. */
+        void later(Runnable code) {
             port.ready(new NamedTask(node.endpoint(), "outbound", true, true),
                     () -> process.run(node.endpoint(), code));
         }
 
-        @Override
-        public void failed(Throwable cause) {
+        /** Reports a message that cannot be serialized, or is too large. */
+        void failed(Throwable cause) {
             transport.system().log().error(cause, "Failed to serialize message");
             port.failed(new Failure(node.index(), node.name(), cause));
         }

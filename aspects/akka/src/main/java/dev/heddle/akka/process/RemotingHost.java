@@ -3,7 +3,6 @@ package dev.heddle.akka.process;
 import akka.actor.ActorSystemImpl;
 import akka.actor.ExtendedActorSystem;
 import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.akka.cluster.RemotingAdvice;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.jvm.SimulatedProcess;
@@ -11,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The actor systems of one process, with their network. Scenarios and tests differ only in the subclasses. */
-abstract class RemotingHost extends ActorHost implements RemotingAdvice.Host {
+abstract class RemotingHost extends ActorHost {
 
     final SimulatedProcess process;
     NodeWire wire;
@@ -32,13 +31,8 @@ abstract class RemotingHost extends ActorHost implements RemotingAdvice.Host {
         return process;
     }
 
-    @Override
-    public Object connect(Object system, Object provider) {
+    /** Returns the transport of an actor system that is starting. */
+    Object connect(Object system, Object provider) {
         return wire.connect((ExtendedActorSystem) system, provider);
-    }
-
-    @Override
-    public Object transport(Object provider) {
-        return wire.transport(provider);
     }
 }

@@ -9,7 +9,6 @@ import akka.dispatch.Dispatcher;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.akka.actor.ActorIdentity;
-import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.log.Clause;
@@ -65,7 +64,7 @@ public final class TestHost extends RemotingHost {
      * Artery, and classic remoting differs from Artery whenever a connection fails.
      */
     @Override
-    public Object connect(Object system, Object provider) {
+    Object connect(Object system, Object provider) {
         return new RemotingSettings(((ActorSystem) system).settings().config()).isArtery()
                 ? super.connect(system, provider)
                 : null;

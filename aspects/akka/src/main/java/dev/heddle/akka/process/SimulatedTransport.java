@@ -1,4 +1,4 @@
-package dev.heddle.akka.cluster;
+package dev.heddle.akka.process;
 
 import akka.Done;
 import akka.actor.ActorPath;
@@ -44,7 +44,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import scala.Option;
 import scala.concurrent.Future;
@@ -56,8 +55,8 @@ import scala.concurrent.Future;
  * <p>Like Artery, it never loses system messages unless the receiver crashes, and refuses messages from quarantined
  * nodes.
  */
-public final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
-    private final Wire wire;
+final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
+    private final NodeWire.SystemWire wire;
     private final Address own;
     private final RemotingSettings settings;
     private final ToLongFunction<ActorPath> frameBytes;
@@ -78,34 +77,8 @@ public final class SimulatedTransport extends RemoteTransport implements RemoteS
     private boolean leaving;
     private boolean closed;
 
-    /** The network between the nodes of a cluster, as one node sees it. */
-    public interface Wire {
-        /** Returns the address of the node. */
-        SystemAddress address();
-
-        /** Returns the transport of the node that is running at an address, or null. */
-        RemoteSystem at(SystemAddress address);
-
-        /**
-         * Sends a message to another node. It is lost if no process runs there.
-         *
-         * @param message the message to show in traces
-         * @param arrives called with the receiver's transport when it arrives
-         */
-        void send(ActorPath to, Object message, Route route, Consumer<RemoteSystem> arrives);
-
-        /** Runs code if the message that was just sent to an address cannot wait any longer for a system there. */
-        void ifUnreachable(SystemAddress address, Runnable code);
-
-        /** Runs code when the running handler returns or waits. */
-        void later(Runnable code);
-
-        /** Reports a message that cannot be serialized, or is too large. */
-        void failed(Throwable cause);
-    }
-
     /** The ways in which a message travels. */
-    public enum Route {
+    enum Route {
         /** In order with the other messages. A broken connection loses the message. */
         ORDINARY,
         /** In order with the other messages. The message arrives unless its receiver crashes. */
@@ -114,10 +87,10 @@ public final class SimulatedTransport extends RemoteTransport implements RemoteS
         CONTROL
     }
 
-    public SimulatedTransport(ExtendedActorSystem system, RemoteActorRefProvider provider, Wire wire) {
+    SimulatedTransport(ExtendedActorSystem system, RemoteActorRefProvider provider, NodeWire.SystemWire wire) {
         super(system, provider);
         this.wire = wire;
-        own = Conversions.address(wire.address());
+        own = Conversions.address(wire.address);
         settings = new RemotingSettings(system.settings().config());
         frameBytes = settings.frameBytes();
         queueSize = settings.queueSize();
@@ -133,7 +106,7 @@ public final class SimulatedTransport extends RemoteTransport implements RemoteS
 
     @Override
     public SystemAddress address() {
-        return wire.address();
+        return wire.address;
     }
 
     @Override
@@ -366,10 +339,10 @@ public final class SimulatedTransport extends RemoteTransport implements RemoteS
 
     @Override
     public Address localAddressForRemote(Address remote) {
-        if (!remote.protocol().equals(wire.address().protocol())) {
+        if (!remote.protocol().equals(wire.address.protocol())) {
             // Akka turns the exception into a reference to no actor, as it does with those of its own transports.
             throw new IllegalArgumentException("wrong protocol of " + remote + ", expected "
-                    + wire.address().protocol());
+                    + wire.address.protocol());
         }
         return own;
     }
@@ -380,7 +353,7 @@ public final class SimulatedTransport extends RemoteTransport implements RemoteS
     }
 
     /** Returns Artery's exception for an address that is in use. */
-    public static RuntimeException cannotBind(SystemAddress address) {
+    static RuntimeException cannotBind(SystemAddress address) {
         return new RemoteTransportException("Failed to bind to " + address, new BindException());
     }
 }

@@ -1,4 +1,4 @@
-package dev.heddle.akka.cluster;
+package dev.heddle.akka.process;
 
 import akka.actor.ActorPath;
 import akka.actor.AddressFromURIString;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings of Akka's remoting, for Artery or for the classic transport. */
-public final class RemotingSettings {
+final class RemotingSettings {
     /** Artery connects again three times, and doubles the pause each time. */
     private static final int BACKOFFS = 1 + 2 + 4;
 
@@ -23,28 +23,28 @@ public final class RemotingSettings {
     private final boolean artery;
 
     /** @param config the complete configuration of an actor system */
-    public RemotingSettings(Config config) {
+    RemotingSettings(Config config) {
         library = config.getConfig("akka");
         remote = library.hasPath("remote.artery.enabled") ? library.getConfig("remote") : null;
         artery = remote != null && remote.getBoolean("artery.enabled");
     }
 
     /** Returns false if the actor system is local. */
-    public boolean isEnabled() {
+    boolean isEnabled() {
         return remote != null && library.getString("actor.provider").matches("(?i).*(remote|cluster).*");
     }
 
     /** Returns false for the classic transport. */
-    public boolean isArtery() {
+    boolean isArtery() {
         return artery;
     }
 
-    public boolean isClustered() {
+    boolean isClustered() {
         return library.getString("actor.provider").matches("(?i).*cluster.*");
     }
 
     /** Returns the configured address. Its host is empty if it is left to the machine, and its port may be 0. */
-    public SystemAddress address(String systemName) {
+    SystemAddress address(String systemName) {
         Config own = remote.getConfig(artery ? "artery.canonical" : "classic.netty.tcp");
         String host = own.getString("hostname");
         return new SystemAddress(
@@ -52,7 +52,7 @@ public final class RemotingSettings {
     }
 
     /** Returns the settings that give an actor system an address. */
-    public Config with(SystemAddress address) {
+    Config with(SystemAddress address) {
         String own = "{ hostname = \"" + address.host() + "\", port = " + address.port() + " }";
         return ConfigFactory.parseString("akka { remote." + (artery
                 ? "artery { canonical " + own + ", bind { hostname = \"\", port = \"\" } }"
@@ -60,7 +60,7 @@ public final class RemotingSettings {
     }
 
     /** Returns the addresses of the cluster's seed nodes; none if there is no cluster. */
-    public List<SystemAddress> seedNodes() {
+    List<SystemAddress> seedNodes() {
         return library.hasPath("cluster.seed-nodes")
                 ? library.getStringList("cluster.seed-nodes").stream().map(AddressFromURIString::parse)
                         .map(Conversions::shared).toList()
@@ -90,12 +90,12 @@ public final class RemotingSettings {
     }
 
     /** Returns the time for which Artery keeps a message if the peer does not answer the handshake. */
-    public Duration handshakeTimeout() {
+    Duration handshakeTimeout() {
         return remote.getDuration("artery.advanced.handshake-timeout");
     }
 
     /** Returns the time for which Artery keeps a message if the peer's port refuses each connection. */
-    public Duration reconnectTimeout() {
+    Duration reconnectTimeout() {
         Duration backoff = remote.getDuration("artery.advanced.outbound-restart-backoff");
         // Each attempt waits for the next handshake request. Artery counts only those that fail within the backoff.
         boolean counted = backoff.compareTo(remote.getDuration("artery.advanced.handshake-retry-interval")) >= 0;

@@ -1,4 +1,4 @@
-package dev.heddle.akka.cluster;
+package dev.heddle.akka.process;
 
 import akka.actor.ActorCell;
 import akka.actor.ActorRefProvider;
@@ -13,20 +13,12 @@ import scala.Product;
 
 /** The methods that the advice on Akka Remote calls. They change nothing for actor systems outside of a simulation. */
 public final class RemotingAdvice {
-    /** An {@link ActorHost} whose actor systems talk through a {@link SimulatedTransport}. */
-    public interface Host {
-        /** Returns the transport of an actor system that is starting. */
-        Object connect(Object system, Object provider);
-
-        /** Returns the transport of the actor system with this provider, or null if it has none. */
-        Object transport(Object provider);
-    }
 
     private RemotingAdvice() {}
 
     /** Returns the transport of a new actor system, or null. */
     public static Object connect(Object system, Object provider) {
-        return ActorHost.current() instanceof Host host ? host.connect(system, provider) : null;
+        return ActorHost.current() instanceof RemotingHost host ? host.connect(system, provider) : null;
     }
 
     /** Returns the transport for the internals of a provider, which are its transport and its daemon; or null. */
@@ -42,7 +34,8 @@ public final class RemotingAdvice {
      */
     private static Object transport(ActorRefProvider provider) {
         ActorCell root = ActorHost.cellOf(provider.rootGuardian());
-        return ((ControlledDispatcher) root.dispatcher()).host() instanceof Host host ? host.transport(provider) : null;
+        return ((ControlledDispatcher) root.dispatcher()).host() instanceof RemotingHost host
+                ? host.wire.transport(provider) : null;
     }
 
     /** Called before an actor system terminates. */
