@@ -10,7 +10,6 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.process.ProcessAdvice;
 import dev.heddle.akka.process.RemotingAdvice;
-import dev.heddle.akka.runtime.Extensions;
 import dev.heddle.akka.runtime.Manifests;
 import dev.heddle.akka.shared.SharedAdvice;
 import dev.heddle.loading.Advises;
@@ -72,19 +71,10 @@ public aspect Systems {
         }
     }
 
-    @Advises(value = "akka.actor.ActorSystemImpl", method = "createExtension")
-    Object around(final Object id) : call(* *.createExtension(..)) && target(id) && within(ActorSystemImpl) {
-        return SharedAdvice.createExtension(id, new Supplier<Object>() {
-            public Object get() {
-                Extensions.requireSupported(id, SharedAdvice.isShared());
-                return proceed(id);
-            }
-        });
-    }
-
-    @Advises(value = "akka.actor.typed.internal.ExtensionsImpl", method = "createExtension")
-    Object around(final Object id) :
-            call(* *.createExtension(..)) && target(id) && within(akka.actor.typed.internal.ExtensionsImpl) {
+    @Advises(value = {"akka.actor.ActorSystemImpl", "akka.actor.typed.internal.ExtensionsImpl"},
+            method = "createExtension")
+    Object around(final Object id) : call(* *.createExtension(..)) && target(id)
+            && (within(ActorSystemImpl) || within(akka.actor.typed.internal.ExtensionsImpl)) {
         return SharedAdvice.createExtension(id, new Supplier<Object>() {
             public Object get() {
                 return proceed(id);
@@ -103,13 +93,10 @@ public aspect Systems {
         return actor;
     }
 
-    @Advises(value = "akka.actor.ActorSystemImpl", method = "registerExtension")
-    after() returning : execution(* ActorSystemImpl.registerExtension(..)) {
-        SharedAdvice.afterBackgroundWork();
-    }
-
-    @Advises(value = "akka.actor.typed.internal.ExtensionsImpl", method = "registerExtension")
-    after() returning : execution(* akka.actor.typed.internal.ExtensionsImpl.registerExtension(..)) {
+    @Advises(value = {"akka.actor.ActorSystemImpl", "akka.actor.typed.internal.ExtensionsImpl"},
+            method = "registerExtension")
+    after() returning : execution(* ActorSystemImpl.registerExtension(..))
+            || execution(* akka.actor.typed.internal.ExtensionsImpl.registerExtension(..)) {
         SharedAdvice.afterBackgroundWork();
     }
 

@@ -11,11 +11,13 @@ import dev.heddle.akka.internal.PersistenceMessages;
 import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import java.util.List;
 import java.util.function.Function;
@@ -25,7 +27,7 @@ import java.util.function.UnaryOperator;
  * The link between one actor system under test and the engine. The subclasses decide which node an actor belongs to:
  * the nodes of a scenario either share one system, or each has its own.
  */
-public abstract class ActorHost implements ScheduledMailbox.Nodes {
+public abstract class ActorHost {
     /** The counters for code that runs in no process, such as the scenario's method. */
     private static final StaticCounters OUTSIDE = new StaticCounters();
 
@@ -71,6 +73,9 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
     /** Called before a message or a system message is enqueued. */
     protected void sends(Cell receiver, Object message) {}
 
+    /** Returns the process of a node's latest start. */
+    public abstract SimulatedProcess process(Node node);
+
     /** Returns the identity of a new actor: its node, its name in schedules, and if it belongs to the application. */
     protected abstract ActorIdentity identify(ActorCell cell);
 
@@ -94,7 +99,6 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         return false;
     }
 
-    @Override
     public final SimulatedJvm jvm() {
         return jvm;
     }
@@ -166,20 +170,11 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
     }
 
     /** Reports an answer to a client's operation. */
-    public final void respond(Endpoint client, int operation, Object message) {
-        respond(client, operation, message, ErrorAnswers.isError(message));
-    }
-
-    /**
-     * Reports an answer to a client's operation.
-     *
-     * @param error true if the answer only says that the system has failed
-     */
-    public final void respond(Endpoint client, int operation, Object message, boolean error) {
+    final void respond(Endpoint client, int operation, Object message) {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
             Activity.current().answered(client);
-            port.respond(new Response(from, client, operation, reply(message, error)));
+            port.respond(new Response(from, client, operation, reply(message, ErrorAnswers.isError(message))));
         }
     }
 }

@@ -78,7 +78,7 @@ public class AkkaMessage extends Message {
 
     @Override
     protected void perform() {
-        receiver.accept(envelope, this);
+        receiver.onArrival().accept(envelope, this);
     }
 
     @Override

@@ -75,9 +75,11 @@ final class FailureReports {
     /** Reports an unhandled exception, unless the node is down. */
     private void failed(Endpoint actor, Throwable thrown) {
         if (actor.node().up()) {
-            UncontrolledBehavior noCluster = NoClusterException.uncontrolled(actor.name(), thrown);
-            if (noCluster != null) {
-                port.uncontrolled(noCluster);
+            if (CauseChain.anyMatch(thrown, NoClusterException.class::isInstance)) {
+                port.uncontrolled(new UncontrolledBehavior(
+                        actor.name() + " used Akka Cluster, but the scenario is not a cluster",
+                        "create the scenario with Actors.cluster, or find the other nodes with NodeContext.ref",
+                        thrown));
             }
             port.failed(new Failure(actor.node().index(), actor.name(), root(thrown)));
         }

@@ -3,15 +3,11 @@ package dev.heddle.akka.actor;
 import akka.dispatch.Envelope;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
+import java.util.function.BiConsumer;
 
-/** A receiver of messages from the network: an actor, a node or an ask. */
-public interface Receiver {
-    Endpoint endpoint();
-
-    /**
-     * Passes on a message that has arrived at the receiver's node.
-     *
-     * @param arrived the engine's record of the message
-     */
-    void accept(Envelope envelope, Message arrived);
-}
+/**
+ * A receiver of messages from the network: an actor, a node or an ask.
+ *
+ * @param onArrival passes on a message that has arrived at the receiver's node, given the engine's record of it
+ */
+public record Receiver(Endpoint endpoint, BiConsumer<Envelope, Message> onArrival) {}

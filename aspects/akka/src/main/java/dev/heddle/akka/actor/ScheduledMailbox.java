@@ -5,13 +5,11 @@ import akka.dispatch.Mailbox;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.NamedTask;
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.Pool;
 import dev.heddle.jvm.Pool.Job;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import java.util.ArrayDeque;
@@ -26,7 +24,7 @@ import java.util.concurrent.Executor;
  */
 public final class ScheduledMailbox extends Job {
     private final ActorIdentity actor;
-    private final Nodes nodes;
+    private final ActorHost host;
     private final Port port;
     /** The messages that have a record, in the order of their arrival. */
     private final Deque<Entry> entries = new ArrayDeque<>(1);
@@ -46,14 +44,6 @@ public final class ScheduledMailbox extends Job {
     /** A message that is handled before those in the mailbox, or null. */
     private Entry overtaking;
 
-    /** The processes of the nodes that use an actor system. */
-    public interface Nodes {
-        SimulatedJvm jvm();
-
-        /** Returns the process of a node's latest start. */
-        SimulatedProcess process(Node node);
-    }
-
     private static final class Entry {
         final Envelope envelope;
         final Pending pending;
@@ -67,10 +57,10 @@ public final class ScheduledMailbox extends Job {
         }
     }
 
-    public ScheduledMailbox(ActorIdentity actor, Nodes nodes) {
+    public ScheduledMailbox(ActorIdentity actor, ActorHost host) {
         this.actor = actor;
-        this.nodes = nodes;
-        port = nodes.jvm().port();
+        this.host = host;
+        port = host.jvm().port();
     }
 
     public ActorIdentity actor() {
@@ -126,12 +116,12 @@ public final class ScheduledMailbox extends Job {
             // The actor of a crashed node handles no more messages, but it has to stop.
             deferred = actor.endpoint() == null || mailbox.hasSystemMessages();
             if (deferred) {
-                nodes.jvm().defer(this::runInBackground);
+                host.jvm().defer(this::runInBackground);
             }
             return;
         }
         if (!actor.isTop()) {
-            nodes.jvm().becomesConcurrent();
+            host.jvm().becomesConcurrent();
         }
         Executor executor = threads.of(waitsIn);
         if (executor instanceof Pool pool) {
@@ -154,7 +144,7 @@ public final class ScheduledMailbox extends Job {
             Entry entry = mailbox.hasSystemMessages() ? null : entryOf(Queues.peek(mailbox));
             endpoint = entry == null || !entry.pending.isQueued() ? null : entry.pending.receiver();
         }
-        SimulatedProcess process = endpoint == null ? null : nodes.process(endpoint.node());
+        SimulatedProcess process = endpoint == null ? null : host.process(endpoint.node());
         return process != null && process.isAlive() ? process : null;
     }
 

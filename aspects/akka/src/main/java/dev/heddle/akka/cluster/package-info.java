@@ -1,2 +1,2 @@
-/** Support for Akka Cluster: the simulated transport, its settings and the list of members. */
+/** The members of a cluster, and the settings and data that they keep. */
 package dev.heddle.akka.cluster;

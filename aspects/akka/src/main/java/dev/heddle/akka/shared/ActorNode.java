@@ -20,7 +20,6 @@ import dev.heddle.system.property.ActorView;
 import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.scenario.NodeStorage;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -30,27 +29,18 @@ final class ActorNode implements NodeContext {
     private final Definition definition;
     private final ActorSpec.Settings spec;
     private final NodeSlot slot;
-    private final Surroundings surroundings;
-    private final NodeRef ref;
+    private final World world;
     /** Reads the state of the running actor. */
     private final Supplier<NodeView> view;
     private final NodeActor factory;
 
-    /**
-     * The state that all nodes share.
-     *
-     * @param all the nodes by name
-     */
-    record Surroundings(World world, Map<String, NodeRef> all) {}
-
-    ActorNode(SharedHost host, Definition definition, Node node, Surroundings surroundings) {
+    ActorNode(SharedHost host, Definition definition, Node node, World world) {
         this.host = host;
         this.definition = definition;
-        this.surroundings = surroundings;
+        this.world = world;
         slot = host.slot(node);
         // Akka compares references by path and uid, so the uid must be the same in all runs and incarnations.
-        ref = new NodeRef(host, host.system().guardian().path().child(name()).withUid(node.index() + 1), slot);
-        surroundings.all.put(name(), ref);
+        slot.ref = new NodeRef(host, host.system().guardian().path().child(name()).withUid(node.index() + 1), slot);
         String hook = "the state of " + name();
         spec = ActorSpec.Settings.of(definition.specs().get(node.index()));
         Supplier<NodeView> state = () -> viewOf(TypedActors.instance(actor()));
@@ -68,7 +58,7 @@ final class ActorNode implements NodeContext {
     void start(SimulatedProcess process) {
         slot.begin(process);
         process.attach(host);
-        process.run(slot.endpoint(), () -> {
+        process.run(slot.node.endpoint(), () -> {
             createActor();
             host.jvm().runDeferred();
             if (slot.top != null) {
@@ -81,7 +71,7 @@ final class ActorNode implements NodeContext {
 
     private void createActor() {
         Props props = factory.props();
-        host.nextUid(ref.path().uid());
+        host.nextUid(slot.ref.path().uid());
         try {
             host.system().actorOf(props, name());
         } finally {
@@ -97,7 +87,7 @@ final class ActorNode implements NodeContext {
         Object message = Hooks.required("receivesFirst of " + name(), () -> first.apply(this));
         Envelope envelope = Envelope.apply(message, ActorRef.noSender(), host.system());
         ActorCell cell = slot.top.cell();
-        if (surroundings.world.simulated()) {
+        if (world.simulated()) {
             cell.sendMessage(envelope);
         } else {
             cell.dispatcher().dispatch(cell, envelope);
@@ -126,12 +116,12 @@ final class ActorNode implements NodeContext {
 
     @Override
     public ActorRef ref(String name) {
-        NodeRef named = surroundings.all.get(name);
+        Node named = world.node(name);
         if (named == null) {
             throw HookError.wrong("the scenario", "refers to the unknown node '" + name + "' (known nodes: "
                     + String.join(", ", nodes()) + ")");
         }
-        return named;
+        return host.slot(named).ref;
     }
 
     @Override
@@ -152,6 +142,6 @@ final class ActorNode implements NodeContext {
 
     @Override
     public long executionSeed() {
-        return surroundings.world.seed();
+        return world.seed();
     }
 }

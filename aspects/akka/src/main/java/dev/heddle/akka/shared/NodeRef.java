@@ -33,7 +33,7 @@ final class NodeRef extends AddressRef {
         Envelope envelope = Envelope.apply(message, sender, host.system());
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null && from.node() != slot.node) {
-            host.jvm().port().send(AkkaMessage.remote(from, slot, envelope, host.texts()));
+            host.jvm().port().send(AkkaMessage.remote(from, slot.receiver(), envelope, host.texts()));
         } else if (slot.top != null) {
             slot.top.cell().sendMessage(envelope);
         }

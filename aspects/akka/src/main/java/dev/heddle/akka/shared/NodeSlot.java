@@ -19,10 +19,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The adapter's state of a node that is a top-level actor. It receives the messages to the node's address. */
-final class NodeSlot implements Receiver {
+final class NodeSlot {
     final Node node;
     /** The watches that wait for the node's first start. */
     final List<SystemMessage> earlyWatches = new ArrayList<>();
+    NodeRef ref;
     SimulatedProcess process;
     /** The node's top-level actor, or null if the node is down. */
     ActorIdentity top;
@@ -57,14 +58,13 @@ final class NodeSlot implements Receiver {
         return node.name() + PendingAsks.MARK + ++asks;
     }
 
-    @Override
-    public Endpoint endpoint() {
-        return node.endpoint();
+    private Receiver receiver(Endpoint endpoint, Supplier<ActorCell> cell) {
+        return new Receiver(endpoint, (envelope, arrived) -> enqueue(cell.get(), envelope, arrived));
     }
 
-    @Override
-    public void accept(Envelope envelope, Message arrived) {
-        enqueue(top == null ? null : top.cell(), envelope, arrived);
+    /** Returns a receiver for the node's address. */
+    Receiver receiver() {
+        return receiver(node.endpoint(), () -> top == null ? null : top.cell());
     }
 
     /**
@@ -72,12 +72,12 @@ final class NodeSlot implements Receiver {
      * runs when the message arrives.
      */
     Receiver receiver(ActorIdentity actor) {
-        return actor.isTop() ? this : new Child(actor.endpoint(), actor::cell);
+        return actor.isTop() ? receiver() : receiver(actor.endpoint(), actor::cell);
     }
 
     /** Returns a receiver for a path below the top-level actor. The path is resolved when a message arrives. */
     Receiver receiver(Endpoint endpoint, String path) {
-        return new Child(endpoint, () -> {
+        return receiver(endpoint, () -> {
             ActorCell cell = top == null ? null : top.cell();
             for (String name : path.split("/")) {
                 cell = cell == null ? null : ActorHost.cellOf(cell.getSingleChild(name));
@@ -102,25 +102,5 @@ final class NodeSlot implements Receiver {
                         new DeadLetter(envelope.message(), envelope.sender(), receiver), envelope.sender());
             }
         });
-    }
-
-    private final class Child implements Receiver {
-        private final Endpoint endpoint;
-        private final Supplier<ActorCell> cell;
-
-        Child(Endpoint endpoint, Supplier<ActorCell> cell) {
-            this.endpoint = endpoint;
-            this.cell = cell;
-        }
-
-        @Override
-        public Endpoint endpoint() {
-            return endpoint;
-        }
-
-        @Override
-        public void accept(Envelope envelope, Message arrived) {
-            enqueue(cell.get(), envelope, arrived);
-        }
     }
 }

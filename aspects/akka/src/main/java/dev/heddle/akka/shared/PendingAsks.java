@@ -4,7 +4,6 @@ import akka.dispatch.Envelope;
 import akka.pattern.PromiseActorRef;
 import dev.heddle.akka.actor.Receiver;
 import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +34,7 @@ final class PendingAsks {
         if (ask == null || ask.promise != promise) {
             return null;
         } else if (answering != null && answering.node() != ask.endpoint.node()) {
-            return ask;
+            return new Receiver(ask.endpoint, (envelope, arrived) -> ask.complete(envelope));
         }
         open.remove(promise.path().name());
         return null;
@@ -48,10 +47,9 @@ final class PendingAsks {
         left.forEach(ask -> ask.promise.stop());
     }
 
-    private record Ask(PromiseActorRef promise, SimulatedProcess process, Endpoint endpoint) implements Receiver {
+    private record Ask(PromiseActorRef promise, SimulatedProcess process, Endpoint endpoint) {
         /** Completes the ask, unless the incarnation that asked has crashed. */
-        @Override
-        public void accept(Envelope envelope, Message arrived) {
+        void complete(Envelope envelope) {
             if (process.isAlive()) {
                 process.run(endpoint, () -> promise.tell(envelope.message(), envelope.sender()));
             }

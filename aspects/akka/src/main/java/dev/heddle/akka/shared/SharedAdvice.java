@@ -15,6 +15,7 @@ import dev.heddle.akka.actor.NoClusterException;
 import dev.heddle.akka.actor.Receiver;
 import dev.heddle.jvm.SimulatedThread;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The methods that advice calls to keep the nodes of one actor system apart. */
@@ -23,12 +24,11 @@ public final class SharedAdvice {
     private static final List<String> STATELESS =
             List.of("akka.actor.", "akka.event.", "akka.persistence.", "akka.serialization.", "akka.util.");
 
-    private SharedAdvice() {}
+    /** The extensions of Akka whose sockets would belong to none of the nodes. */
+    private static final Set<String> SOCKETS =
+            Set.of("akka.io.Dns$", "akka.io.Tcp$", "akka.io.Udp$", "akka.io.UdpConnected$");
 
-    /** Returns true if the calling thread runs code of an actor system that several nodes share. */
-    public static boolean isShared() {
-        return ActorHost.current() instanceof SharedHost;
-    }
+    private SharedAdvice() {}
 
     /** Returns the host whose code is running, or null if the nodes do not share an actor system. */
     private static SharedHost host() {
@@ -140,10 +140,17 @@ public final class SharedAdvice {
         Activity creator = Activity.current();
         creator.extensions(1);
         try {
-            return name.startsWith("akka.") ? inBackground(create) : create.get();
+            Supplier<Object> work = SOCKETS.contains(name) ? SharedAdvice::refuseSockets : create;
+            return name.startsWith("akka.") ? inBackground(work) : work.get();
         } finally {
             creator.extensions(-1);
         }
+    }
+
+    private static Object refuseSockets() {
+        throw SimulatedThread.current().refuse(
+                "used TCP, UDP or DNS, but the nodes of this scenario share one actor system",
+                "create the scenario with Scenario.processes, where they are simulated");
     }
 
     /** Runs work that Akka does once for all nodes. */

@@ -62,8 +62,7 @@ public final class SharedSystem extends ScenarioSystem {
         jvm.runObserving(() -> {
             host.started(newSystem());
             jvm.background().run(null, () -> DroppedMessages.report(host, host.system()));
-            ActorNode.Surroundings surroundings = new ActorNode.Surroundings(world, new HashMap<>());
-            world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, surroundings)));
+            world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, world)));
             resetCounters = jvm.background().call(null, () -> ActorHost.counters().snapshot());
         });
     }
@@ -107,7 +106,7 @@ public final class SharedSystem extends ScenarioSystem {
     private Receiver receiver(Node node, String text) {
         String path = receiver(text);
         return path.isEmpty()
-                ? host.slot(node)
+                ? host.slot(node).receiver()
                 : host.slot(node).receiver(world.port().endpoint(node, node.name() + "/" + path), path);
     }
 

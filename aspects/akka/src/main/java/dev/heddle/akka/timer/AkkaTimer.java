@@ -65,7 +65,7 @@ final class AkkaTimer extends Timer implements Cancellable {
 
     @Override
     protected String describe() {
-        return plan.job.text();
+        return plan.job.name().get();
     }
 
     @Override

@@ -129,7 +129,9 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     }
 
     private TimerJob send(ActorRef receiver, Object message, ActorRef sender) {
-        return new TimerJob.Send(receiver, message, sender, host.texts());
+        Object name = host.texts().timerName(message);
+        return new TimerJob(() -> receiver.tell(message, sender), () -> host.texts().text(name), receiver,
+                !Texts.isNumbered(message));
     }
 
     private TimerJob run(Runnable body) {
@@ -151,8 +153,8 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         Object key = Activity.current() == null ? null : Activity.current().timerKey(null);
         Object name = key == null ? message : key;
         return name == null
-                ? new TimerJob.Run(body, () -> host.texts().timer(type), !Texts.endsAsk(type))
-                : new TimerJob.Run(body, () -> host.texts().text(name), false);
+                ? new TimerJob(body, () -> host.texts().timer(type), null, !Texts.endsAsk(type))
+                : new TimerJob(body, () -> host.texts().text(name), null, false);
     }
 
     @Override
