@@ -135,11 +135,6 @@ public final class ChannelCalls {
         return 0;
     }
 
-    @Intercept.Native(value = "sun.nio.ch.UnixFileDispatcherImpl.available0?", when = "isSimulated")
-    public static int available(FileDescriptor descriptor) throws IOException {
-        return StreamCalls.available(descriptor);
-    }
-
     @Intercept.Native(value = "sun.nio.ch.UnixFileDispatcherImpl.isOther0?", when = "isSimulated")
     public static boolean isDevice(FileDescriptor descriptor) {
         return Descriptors.isDevice(Descriptors.number(descriptor));

@@ -109,7 +109,7 @@ public final class PathCalls {
         return Unix.ask(() -> Descriptors.add(Descriptors.file(descriptor)));
     }
 
-    @Intercept.Native(value = CALL + "close0", when = "isSimulated")
+    @Intercept.Native(value = {CALL + "close0", "java.io.FileCleanable.cleanupClose0"}, when = "isSimulated")
     public static void close(int descriptor) {
         Descriptors.close(descriptor);
     }

@@ -132,15 +132,6 @@ public final class StreamCalls {
         Descriptors.assign(descriptor, -1);
     }
 
-    public static boolean isSimulatedNumber(int number) {
-        return Descriptors.isSimulated(number);
-    }
-
-    @Intercept.Native(value = "java.io.FileCleanable.cleanupClose0", when = "isSimulatedNumber")
-    public static void closeForgotten(int number) {
-        Descriptors.close(number);
-    }
-
     // ---- reading and writing ----
 
     @Intercept.Native(value = {IN + "read0", RANDOM + "read0"}, when = "isSimulated")
@@ -231,7 +222,8 @@ public final class StreamCalls {
         return bytes;
     }
 
-    @Intercept.Native(value = IN + "available0", when = "isSimulated")
+    @Intercept.Native(value = {IN + "available0", "sun.nio.ch.UnixFileDispatcherImpl.available0?"},
+            when = "isSimulated")
     public static int available(Object stream) throws IOException {
         return Descriptors.isDevice(number(stream))
                 ? 0

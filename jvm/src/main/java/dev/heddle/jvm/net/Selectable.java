@@ -3,18 +3,20 @@ package dev.heddle.jvm.net;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.SocketOption;
 import java.nio.channels.AlreadyBoundException;
 import java.nio.channels.AsynchronousCloseException;
-import java.nio.channels.Channel;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.IllegalBlockingModeException;
+import java.nio.channels.NetworkChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** A simulated channel: its state as a selector sees it, and the rules that both kinds of channel follow. */
-interface Selectable extends Channel {
+interface Selectable extends NetworkChannel {
 
     SocketState state();
 
@@ -22,6 +24,16 @@ interface Selectable extends Channel {
     int readyOps();
 
     boolean isBlocking();
+
+    @Override
+    default <T> T getOption(SocketOption<T> name) throws IOException {
+        return openState().options.get(name);
+    }
+
+    @Override
+    default Set<SocketOption<?>> supportedOptions() {
+        return state().options.supported();
+    }
 
     /** Returns the state, or throws if the channel is closed. */
     default SocketState openState() throws ClosedChannelException {

@@ -19,7 +19,6 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 
 /** A channel for a simulated UDP socket. */
 final class SimulatedDatagramChannel extends DatagramChannel implements Selectable {
@@ -167,16 +166,6 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Selectab
     public <T> DatagramChannel setOption(SocketOption<T> name, T value) throws IOException {
         openState().options.set(name, value);
         return this;
-    }
-
-    @Override
-    public <T> T getOption(SocketOption<T> name) throws IOException {
-        return openState().options.get(name);
-    }
-
-    @Override
-    public Set<SocketOption<?>> supportedOptions() {
-        return state.options.supported();
     }
 
     @Override

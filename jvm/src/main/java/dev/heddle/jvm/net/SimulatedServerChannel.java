@@ -13,7 +13,6 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.SelectorProvider;
-import java.util.Set;
 
 /** A channel that accepts simulated connections. */
 final class SimulatedServerChannel extends ServerSocketChannel implements Selectable {
@@ -67,16 +66,6 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Select
     public <T> ServerSocketChannel setOption(SocketOption<T> name, T value) throws IOException {
         openState().options.set(name, value);
         return this;
-    }
-
-    @Override
-    public <T> T getOption(SocketOption<T> name) throws IOException {
-        return openState().options.get(name);
-    }
-
-    @Override
-    public Set<SocketOption<?>> supportedOptions() {
-        return state.options.supported();
     }
 
     @Override

@@ -21,7 +21,6 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 
 /** A channel for one end of a simulated connection. */
 final class SimulatedSocketChannel extends SocketChannel implements Selectable {
@@ -208,16 +207,6 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
     public <T> SocketChannel setOption(SocketOption<T> name, T value) throws IOException {
         openState().options.set(name, value);
         return this;
-    }
-
-    @Override
-    public <T> T getOption(SocketOption<T> name) throws IOException {
-        return openState().options.get(name);
-    }
-
-    @Override
-    public Set<SocketOption<?>> supportedOptions() {
-        return state.options.supported();
     }
 
     @Override
