@@ -11,12 +11,11 @@ import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.cluster.MemberList;
-import dev.heddle.akka.cluster.RemotingSettings;
 import dev.heddle.akka.cluster.SimulatedDurableStore;
 import dev.heddle.akka.internal.Conversions;
-import dev.heddle.akka.service.DatabaseAdvice;
-import dev.heddle.akka.service.DatabaseCalls;
-import dev.heddle.akka.service.ServerSettings;
+import dev.heddle.akka.persistence.DatabaseAdvice;
+import dev.heddle.akka.persistence.DatabaseCalls;
+import dev.heddle.akka.persistence.ServerSettings;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.Event;
@@ -138,7 +137,7 @@ final class NodeHost extends RemotingHost
     }
 
     @Override
-    public Object connect(Object system, Object provider) {
+    Object connect(Object system, Object provider) {
         return definition.spec.realRemoting
                 ? null
                 : super.connect(system, provider);

@@ -14,7 +14,7 @@ import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.Receiver;
 import dev.heddle.akka.actor.TypedActors;
-import dev.heddle.akka.persistence.PersistentActors;
+import dev.heddle.akka.internal.PersistentActors;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
@@ -62,8 +62,7 @@ public final class SharedSystem extends ScenarioSystem {
         jvm.runObserving(() -> {
             host.started(newSystem());
             jvm.background().run(null, () -> DroppedMessages.report(host, host.system()));
-            ActorNode.Surroundings surroundings = new ActorNode.Surroundings(world, new HashMap<>());
-            world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, surroundings)));
+            world.nodes().forEach(node -> nodes.add(new ActorNode(host, definition, node, world)));
             resetCounters = jvm.background().call(null, () -> ActorHost.counters().snapshot());
         });
     }
@@ -107,7 +106,7 @@ public final class SharedSystem extends ScenarioSystem {
     private Receiver receiver(Node node, String text) {
         String path = receiver(text);
         return path.isEmpty()
-                ? host.slot(node)
+                ? host.slot(node).receiver()
                 : host.slot(node).receiver(world.port().endpoint(node, node.name() + "/" + path), path);
     }
 
