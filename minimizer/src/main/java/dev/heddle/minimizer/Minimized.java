@@ -7,7 +7,6 @@ import java.util.List;
  *
  * @param start the execution of the given schedule
  * @param execution the smallest execution
- * @param stages the stages that led to it, in order
  * @param replays the number of candidates that were replayed
  * @param oneMinimal true if no single event, and no fault together with the event that ends it, can be removed
  * @param others one execution for each other violation that occurred
@@ -15,7 +14,6 @@ import java.util.List;
 public record Minimized(
         Execution start,
         Execution execution,
-        List<Stage> stages,
         long replays,
         long nanos,
         boolean oneMinimal,
@@ -34,7 +32,6 @@ public record Minimized(
     }
 
     public Minimized {
-        stages = List.copyOf(stages);
         others = List.copyOf(others);
     }
 }

@@ -45,7 +45,6 @@ public final class Minimizer {
     private final MinimizerOptions options;
     private final MinimizerListener listener;
     private final Budget budget;
-    private final List<Stage> stages = new ArrayList<>();
     private boolean oneMinimal;
     private String activity = "start";
 
@@ -86,13 +85,13 @@ public final class Minimizer {
         try (workers) {
             List<Execution> shrunk = shrink(workers, plan, start);
             boolean brief = options.brief() || Budget.cost(start) > 0;
-            result = tidy(workers, plan, brief ? shrunk.get(0) : explore(workers, plan, shrunk, startNanos));
+            result = tidy(workers, plan, brief ? shrunk.get(0) : explore(workers, plan, shrunk));
         }
         // Confirming starts the target twice, which takes seconds for a cluster.
         if (budget.ending() != Ending.TIME) {
             confirm(result);
         }
-        return new Minimized(start, result, stages, budget.replays(), budget.nanos() - startNanos,
+        return new Minimized(start, result, budget.replays(), budget.nanos() - startNanos,
                 oneMinimal, budget.ending(), workers.otherViolations());
     }
 
@@ -158,7 +157,6 @@ public final class Minimizer {
             results.removeIf(result -> result.execution() == start);
         }
         results.sort(Comparator.comparing(Result::execution, Size.ORDER));
-        stages.addAll(results.get(0).stages());
         return results.stream().map(Result::execution).toList();
     }
 
@@ -175,14 +173,9 @@ public final class Minimizer {
                 .descendFromOther(plan.shrinking(), headers, i * attempts, attempts));
     }
 
-    private Execution explore(WorkerPool workers, Plan plan, List<Execution> shrunk, long startNanos) {
-        activity = Stage.EXPLORATION;
-        Execution result = new Exploration(workers, plan, budget, options.replays()).run(shrunk);
-        // The replays of the other descents are part of this stage.
-        long replays = budget.replays() - stages.stream().mapToLong(Stage::replays).sum();
-        long nanos = budget.nanos() - startNanos - stages.stream().mapToLong(Stage::nanos).sum();
-        stages.add(Stage.of(Stage.EXPLORATION, shrunk.get(0), result, replays, nanos));
-        return result;
+    private Execution explore(WorkerPool workers, Plan plan, List<Execution> shrunk) {
+        activity = "exploration";
+        return new Exploration(workers, plan, budget, options.replays()).run(shrunk);
     }
 
     private Execution tidy(WorkerPool workers, Plan plan, Execution start) {
@@ -190,7 +183,6 @@ public final class Minimizer {
         return workers.search(1, (experiment, i) -> {
             Search search = Search.required(experiment, start, budget);
             Result result = search.descend(plan.tidying(), null);
-            stages.addAll(result.stages());
             oneMinimal = search.isOneMinimal(plan.singles());
             return result;
         }).get(0).execution();

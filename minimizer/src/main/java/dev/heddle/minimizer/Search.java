@@ -3,7 +3,6 @@ package dev.heddle.minimizer;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Header;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,13 +26,12 @@ final class Search {
     private final boolean required;
     private long maxReplays = Long.MAX_VALUE;
     private final Map<Candidate, Execution> results = new HashMap<>();
-    private final List<Stage> stages = new ArrayList<>();
     private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
     private Execution current;
     private long replays;
 
     /** @param otherViolations the first execution with each other violation that occurred, by its shape */
-    record Result(Execution execution, List<Stage> stages, Map<String, Execution> otherViolations) {}
+    record Result(Execution execution, Map<String, Execution> otherViolations) {}
 
     /** Returns a search that may use the whole budget. */
     static Search required(Experiment experiment, Execution start, Budget budget) {
@@ -68,14 +66,12 @@ final class Search {
         for (int turn = 0; fruitless < passes.size() && !isOver(); turn++) {
             fruitless = apply(passes.get(turn % passes.size()), order, any -> true) ? 0 : fruitless + 1;
         }
-        return new Result(current, stages, otherViolations);
+        return new Result(current, otherViolations);
     }
 
     /** Returns true if the pass has found a smaller execution. The pass ends at the first one that is not new. */
     private boolean apply(Pass pass, Rng order, Predicate<Execution> isNew) {
         Execution before = current;
-        long startNanos = budget.nanos();
-        long startReplays = replays;
         Proposals proposals = pass.propose(current, order);
         for (Candidate candidate = proposals.next(); candidate != null && !isOver(); candidate = proposals.next()) {
             Execution execution = mayBeSmaller(candidate) ? run(candidate) : null;
@@ -88,7 +84,6 @@ final class Search {
                 proposals.accepted(execution);
             }
         }
-        stages.add(Stage.of(pass.name(), before, current, replays - startReplays, budget.nanos() - startNanos));
         return current != before;
     }
 
@@ -109,13 +104,12 @@ final class Search {
                 long number = first + i;
                 Execution other = wanted(() -> experiment.runRandom(header, number));
                 if (other != null) {
-                    stages.add(Stage.of("other execution", current, other, 0, 0));
                     current = other;
                     return descend(passes, null);
                 }
             }
         }
-        return new Result(current, stages, otherViolations);
+        return new Result(current, otherViolations);
     }
 
     /**
@@ -138,7 +132,7 @@ final class Search {
                 budget.reached(current);
             }
         }
-        return new Result(current, List.of(), otherViolations);
+        return new Result(current, otherViolations);
     }
 
     /** Returns true if all removals of a single event were tried, and none of them shows the violation. */

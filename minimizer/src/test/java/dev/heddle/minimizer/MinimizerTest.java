@@ -109,8 +109,6 @@ class MinimizerTest {
         assertEquals(List.of(500), Fake.numbers(asked.execution().events()));
         assertTrue(asked.oneMinimal());
         assertEquals(100, asked.start().events().size());
-        assertEquals("other execution", asked.stages().get(0).pass());
-        assertEquals(4, asked.stages().get(0).after().externals());
         assertEquals(asked.execution(), afresh(MinimizerTest::nowAndThen, true, 3).execution());
 
         assertEquals(
@@ -194,17 +192,5 @@ class MinimizerTest {
                 .run(first(100));
 
         assertEquals(result.execution(), last[0]);
-    }
-
-    @Test
-    void theStagesLeadFromTheStartToTheResult() {
-        Minimized result = minimizer(THREE_AND_SEVENTY, 1).run(first(200));
-
-        List<Stage> stages = result.stages();
-        assertEquals(200, stages.get(0).before().externals());
-        assertEquals(2, stages.get(stages.size() - 1).after().externals());
-        for (int i = 1; i < stages.size(); i++) {
-            assertEquals(stages.get(i - 1).after().externals(), stages.get(i).before().externals(), "stage " + i);
-        }
     }
 }
