@@ -14,14 +14,6 @@ public final class UsageException extends RuntimeException {
         super(Secrets.mask(message), cause);
     }
 
-    /** Returns the value of an option that must be at least 1. */
-    public static <N extends Number> N requirePositive(String option, N value) {
-        if (value.longValue() < 1) {
-            throw new UsageException(option + " must be at least 1, was " + value);
-        }
-        return value;
-    }
-
     /** Returns this error with the file name as a prefix. */
     public UsageException about(String file) {
         return getMessage().startsWith(file) ? this : new UsageException(file + ": " + getMessage(), this);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param name the name of the suite and its file
  */
 public record TestReport(String name, List<Case> cases) {
-    /** The result of a case. */
+    /** The result of a case. A skipped case has neither passed nor failed. */
     public enum Status {
         PASSED,
         FAILED,
@@ -79,7 +79,7 @@ public record TestReport(String name, List<Case> cases) {
         return String.join("\n", lines) + "\n";
     }
 
-    private long count(Status status) {
+    public long count(Status status) {
         return cases.stream().filter(c -> c.status() == status).count();
     }
 

@@ -37,9 +37,8 @@ record FuzzCase(SearchSettings settings, ScenarioName scenario, LoadedScenario l
         if (plan.accepted().growing()) {
             log.note(plan.accepted().update(result.verdicts(), folder().getParent()));
         }
-        CaseResult judged = new SearchJudge(values.get(Settings.CORPUS), values.get(Settings.KEEP), test::replay)
-                .judge(result, target, new ScenarioSummary(result).saveIn(files));
-        return result.report() == null || result.primary().isEmpty() ? judged : judged.shownIn(result.report());
+        return new SearchJudge(result, values.get(Settings.CORPUS), values.get(Settings.KEEP))
+                .judge(new ScenarioSummary(result).saveIn(files));
     }
 
     /** Returns the test's folder below the output folder of the build. */

@@ -6,7 +6,6 @@ import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.minimizer.Minimized;
-import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.pipeline.FuzzResult;
 import dev.heddle.runner.pipeline.ScenarioFailure;
@@ -18,16 +17,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The rules that turn the result of a search into the result of a test case.
  *
  * @param corpus the folder in which the user keeps schedules
  * @param keep true to copy a find into the corpus, false to show the command that copies it
- * @param replay returns the command that replays a schedule
  */
-public record SearchJudge(Path corpus, boolean keep, Function<Path, String> replay) {
+public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
     private static final List<String> NOT_DETERMINISTIC = List.of(
             "The schedule does not reproduce this violation with freshly loaded classes: the actors are not"
                     + " deterministic.",
@@ -40,30 +38,31 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
      * @param page the page about the search, or null
      * @throws UsageException if the scenario has a mistake, or the search checked nothing
      */
-    public CaseResult judge(FuzzResult result, ResolvedTarget target, Path page) {
+    public CaseResult judge(Path page) {
         if (result.exit() == ExitCode.USAGE) {
             throw result.mistakes().get(0);
         }
-        return result.primary().map(find -> failure(find, target).with(result.caveats().ofFind()))
-                .orElseGet(() -> success(result, page));
+        List<String> report = Stream.ofNullable(result.report()).map(file -> "look at it: " + file).toList();
+        return result.primary().map(find -> failure(find).with(result.caveats().ofFind()).with(report))
+                .orElseGet(() -> success(page));
     }
 
-    private static CaseResult success(FuzzResult result, Path page) {
+    private CaseResult success(Path page) {
         List<String> notes = new ArrayList<>(result.reach());
-        notes.add(0, "no violation in " + Quantity.of(result.search().tally().executions(), "execution"));
+        notes.add(0, result.conclusion() + " in " + Quantity.of(result.search().tally().executions(), "execution"));
         if (page != null) {
             notes.add(new ScenarioSummary(result).pointer(page));
         }
         return CaseResult.passed(notes);
     }
 
-    private CaseResult failure(ScenarioFailure find, ResolvedTarget target) {
-        ScenarioName scenario = ScenarioName.parse(target.header().target());
-        long seed = target.header().seed();
+    private CaseResult failure(ScenarioFailure find) {
+        ScenarioName scenario = ScenarioName.parse(result.options().header().target());
+        long seed = result.options().header().seed();
         String origin = String.format(Locale.ROOT, "found by %s in execution %,d of seed %d", scenario.simpleName(),
                 find.find().execution(), seed);
         if (find.uncontrolled() != null) {
-            return CaseResult.rejected(find.uncontrolled(), origin, replay.apply(find.schedule()));
+            return CaseResult.rejected(find.uncontrolled(), origin, find.replayCommand());
         }
         Violation violation = find.shortestViolation();
         List<String> what = new ArrayList<>(List.of(violation.headline(), "  " + origin));
@@ -78,8 +77,8 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
                     List.of("the schedule: " + find.schedule()));
         }
         what.add("  " + length(find));
-        List<String> nextSteps = new ArrayList<>(keeping(find, target));
-        nextSteps.addAll(CaseResult.replaying(replay.apply(find.shortest())));
+        List<String> nextSteps = new ArrayList<>(keeping(find));
+        nextSteps.addAll(CaseResult.replaying(find.replayCommand()));
         return CaseResult.failed(what, find.story().body(), nextSteps);
     }
 
@@ -88,17 +87,16 @@ public record SearchJudge(Path corpus, boolean keep, Function<Path, String> repl
             Minimized minimized = find.minimized().minimized();
             return "minimized to " + minimized.execution().schedule().length() + ": from "
                     + find.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "")
-                    + (minimized.ending() == Minimized.Ending.TIME ? " (time limit reached)" : "")
-                    + (minimized.ending() == Minimized.Ending.STEPS ? " (step limit reached)" : "");
+                    + find.minimized().earlyEnd();
         }
         boolean refused = find.minimized() != null && find.minimized().refusal() != null;
         return "not minimized" + (refused ? ": " + find.minimized().refusal().message() : "");
     }
 
     /** Keeps a replayable find in the corpus, or says how to. Returns the lines for the user. */
-    public List<String> keeping(ScenarioFailure find, ResolvedTarget target) {
-        String name = CorpusPlace.name(ScenarioName.parse(target.header().target()).type(),
-                find.shortestViolation().invariant(), target.header().seed());
+    public List<String> keeping(ScenarioFailure find) {
+        String name = CorpusPlace.name(ScenarioName.parse(result.options().header().target()).type(),
+                find.shortestViolation().invariant(), result.options().header().seed());
         try {
             return keeping(find.shortest(), CorpusPlace.of(corpus, name, Files.readString(find.shortest())));
         } catch (IOException e) {

@@ -46,6 +46,16 @@ public record MinimizedFind(
         return schedule != null && minimized != null && !verification.failed();
     }
 
+    /** Returns a note in parentheses if minimizing has ended early, and otherwise an empty string. */
+    public String earlyEnd() {
+        return switch (minimized.ending()) {
+            case DONE -> "";
+            case TIME -> " (time limit reached)";
+            case STEPS -> " (step limit reached)";
+            case STOPPED -> " (interrupted)";
+        };
+    }
+
     public int exit() {
         return refusal != null ? refusal.exit() : verification.exit();
     }

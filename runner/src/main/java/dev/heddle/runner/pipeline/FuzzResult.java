@@ -65,6 +65,11 @@ public record FuzzResult(
         return primary().map(ScenarioFailure::exit).orElseGet(() -> Verdict.ofSearch(evidence).exit());
     }
 
+    /** Returns the result of a search that has no failures, or only accepted ones, in a few words. */
+    public String conclusion() {
+        return search.tally().extent().causes().isEmpty() ? "no violation" : "no other violation";
+    }
+
     /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */
     public List<UsageException> mistakes() {
         if (finds.isEmpty()) {

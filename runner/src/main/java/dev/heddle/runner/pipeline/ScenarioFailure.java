@@ -156,6 +156,11 @@ public final class ScenarioFailure implements Counterexample {
         return shortened() ? minimized.schedule() : schedule;
     }
 
+    /** Returns the command that replays the {@link #shortest} schedule. */
+    public String replayCommand() {
+        return run.context().verifier().command(shortest());
+    }
+
     /** Returns the violation of the {@link #shortest} schedule. */
     public Violation shortestViolation() {
         return shortened() ? minimized.minimized().execution().violation() : violation();
@@ -170,7 +175,6 @@ public final class ScenarioFailure implements Counterexample {
                 exit() == ExitCode.REJECTED ? TestVerdict.Kind.REJECTED : TestVerdict.Kind.FAILED,
                 new TestVerdict.Executions(1, 1, find.execution(), 0, false), message,
                 Stream.concat(Stream.of(origin), story().body().stream()).toList(),
-                schedule == null ? null
-                        : new TestVerdict.Saved(shortest(), page, run.context().verifier().command(shortest())));
+                schedule == null ? null : new TestVerdict.Saved(shortest(), page, replayCommand()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.runner.verdict;
 
+import dev.heddle.report.junit.TestReport.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,11 +75,11 @@ public record TestVerdict(
         }
 
         /** Returns the result that a build tool shows. */
-        public TestStatus status() {
+        public Status status() {
             return switch (this) {
-                case FAILED, FLAKY, REJECTED -> TestStatus.FAILED;
-                case ACCEPTED, KNOWN, SKIPPED -> TestStatus.SKIPPED;
-                case FIXED, PASSED -> TestStatus.PASSED;
+                case FAILED, FLAKY, REJECTED -> Status.FAILED;
+                case ACCEPTED, KNOWN, SKIPPED -> Status.SKIPPED;
+                case FIXED, PASSED -> Status.PASSED;
             };
         }
 
@@ -144,7 +145,7 @@ public record TestVerdict(
 
     /** Returns true if the test fails the build. */
     public boolean failsBuild() {
-        return outcome.status() == TestStatus.FAILED;
+        return outcome.status() == Status.FAILED;
     }
 
     /** Returns {@code CLASS#TEST}. */

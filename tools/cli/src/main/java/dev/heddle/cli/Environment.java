@@ -6,10 +6,10 @@ import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.StatusDisplay;
 import dev.heddle.runner.StatusLog;
-import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Interrupts;
 import dev.heddle.runner.process.Launch;
@@ -77,8 +77,10 @@ record Environment(
         return new SearchSettings(values).complete(open(header, classPath));
     }
 
-    Verifier verifier(ClassPathOption classPath, Output output) {
-        return new FreshJvmVerifier(freshJvm, classPath.arguments(), control(), output::remark);
+    /** Returns the context of a run that reports to the terminal, and verifies its schedules in a fresh JVM. */
+    RunContext context(ClassPathOption classPath, Output output) {
+        return new RunContext(new TerminalListener(output, status), control(),
+                new FreshJvmVerifier(freshJvm, classPath.arguments(), control(), output::remark));
     }
 
     /** Returns a control that stops a run on Ctrl-C or SIGTERM. */

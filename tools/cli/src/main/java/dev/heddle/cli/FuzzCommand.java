@@ -3,12 +3,11 @@ package dev.heddle.cli;
 import dev.heddle.cli.distribution.DistributionOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.FuzzReport;
-import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
-import dev.heddle.runner.Verifier;
+import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.check.SearchJudge;
 import dev.heddle.runner.pipeline.FuzzResult;
 import dev.heddle.runner.pipeline.FuzzRun;
@@ -65,8 +64,7 @@ final class FuzzCommand extends Subcommand {
                 settings().withDefaultLimit(Settings.TIME, "60s").with(Settings.NO_MINIMIZE, !minimizes());
         Header header = configuration.header(target, values.find(Settings.SEED).orElse(environment().seed()), values);
         output().seed(header.seed(), values.has(Settings.SEED));
-        TerminalListener listener = new TerminalListener(output(), status());
-        RunFiles files = RunFiles.below(out, header, listener::note);
+        RunFiles files = RunFiles.below(out, header, output()::remark);
         files.deleteFromEarlierRuns(SUMMARY);
         try (ResolvedTarget resolved = environment().open(header, configuration.classPath(), values)) {
             FuzzRun.Plan plan = new SearchSettings(values).plan(resolved, processes);
@@ -74,22 +72,22 @@ final class FuzzCommand extends Subcommand {
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
             configuration.notCovered().forEach(gap -> output().remark("not covered: " + gap));
             double secondsBefore = Launch.secondsSinceStart();
-            RunContext context = new RunContext(listener, environment().control(), verifier());
+            RunContext context = environment().context(configuration.classPath(), output());
             FuzzResult result = new FuzzRun(context, resolved, files, plan).run(this::tell);
             if (plan.accepted().growing()) {
                 output().remark(plan.accepted().update(result.verdicts(), Path.of(out)));
             }
             FuzzReport report = new FuzzReport(result, environment().interrupts().requested(), secondsBefore);
-            Path campaign = new ScenarioSummary(result).saveIn(files);
-            int exit = report(report, json(report, resolved, campaign), files, campaign);
-            if (values.get(Settings.KEEP) && !asTest) {
-                result.primary().filter(find -> find.violation() != null && find.replayable())
-                        .ifPresent(find -> judge().keeping(find, resolved).forEach(output()::remark));
+            SearchJudge judge = new SearchJudge(result, values.get(Settings.CORPUS), values.get(Settings.KEEP));
+            report(report, judge, files);
+            if (judge.keep() && !asTest) {
+                result.primary().filter(ScenarioFailure::replayable)
+                        .ifPresent(find -> judge.keeping(find).forEach(output()::remark));
             }
             if (result.finds().isEmpty()) {
                 needsOfBugs(resolved).forEach(output()::remark);
             }
-            return exit;
+            return report.exit();
         }
     }
 
@@ -101,10 +99,6 @@ final class FuzzCommand extends Subcommand {
     /** Returns true for a shard, unless a build judges it by itself. */
     private boolean isMergedLater() {
         return settings().has(Settings.SHARD) && !asTest;
-    }
-
-    private Verifier verifier() {
-        return environment().verifier(configuration.classPath(), output());
     }
 
     /** Returns a hint for each enabled bug that occurs only with certain options. */
@@ -123,25 +117,16 @@ final class FuzzCommand extends Subcommand {
                 output().note(Launch.PROGRESS + find.violation().headline());
             }
             if (find.replayable() && minimizes()) {
-                output().line("  replay it with " + verifier().command(find.schedule()));
+                output().line("  replay it with " + find.replayCommand());
             }
         }
     }
 
-    private Json json(FuzzReport report, ResolvedTarget resolved, Path campaign) {
-        if (!asTest || report.interrupted()) {
-            return report.json();
-        }
-        return report.json().put("case", JsonParts.testCase(judge().judge(report.result(), resolved, campaign)));
-    }
-
-    private SearchJudge judge() {
-        return new SearchJudge(settings().get(Settings.CORPUS), settings().get(Settings.KEEP), verifier()::command);
-    }
-
-    private int report(FuzzReport report, Json json, RunFiles files, Path campaign) {
+    private void report(FuzzReport report, SearchJudge judge, RunFiles files) {
         FuzzResult result = report.result();
-        json.put("campaign", campaign);
+        Path campaign = new ScenarioSummary(result).saveIn(files);
+        CaseResult asCase = asTest && !report.interrupted() ? judge.judge(campaign) : null;
+        Json json = report.json().putIfPresent("case", asCase).put("campaign", campaign);
         files.save(SUMMARY, json + "\n");
         if (isMergedLater() && !report.interrupted()) {
             output().remark(distribution.saveShard(result, settings(), classPath(), files));
@@ -155,9 +140,8 @@ final class FuzzCommand extends Subcommand {
         report.errors().forEach(output()::remark);
         result.primary().filter(find -> find.schedule() != null && find.error() == null).ifPresent(find -> {
             output().detail("replay it with");
-            output().line(verifier().command(find.shortest()));
+            output().line(find.replayCommand());
         });
         output().result(json);
-        return report.exit();
     }
 }

@@ -53,9 +53,8 @@ final class MinimizeCommand extends Subcommand {
         Schedule schedule = source.schedule();
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
-            TerminalListener listener = new TerminalListener(output(), status());
-            RunFiles files = RunFiles.below(out, schedule.header(), listener::note);
-            RunContext context = new RunContext(listener, environment().control(), verifier());
+            RunFiles files = RunFiles.below(out, schedule.header(), output()::remark);
+            RunContext context = environment().context(classPath, output());
             Minimization.Terms terms =
                     new Minimization.Terms(
                             Faults.moves(resolved.target().faults(), resolved.target().preferences().weights()),
@@ -66,17 +65,13 @@ final class MinimizeCommand extends Subcommand {
             Explainer.Shown found = new Explainer.Shown("found", schedule, Path.of(file));
             Path page = !result.replayable() ? null : new Explainer(context, resolved, files)
                     .savePage(Explainer.PAGE, List.of(result.shown(), found), result.story(), null);
-            return report(result, page);
+            return report(result, page, context.verifier());
         } catch (UsageException e) {
             throw e.about(file);
         }
     }
 
-    private Verifier verifier() {
-        return environment().verifier(classPath, output());
-    }
-
-    private int report(MinimizedFind result, Path page) {
+    private int report(MinimizedFind result, Path page, Verifier verifier) {
         int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
         output().paragraph(new MinimizeReport(result).lines());
         if (page != null) {
@@ -84,7 +79,7 @@ final class MinimizeCommand extends Subcommand {
         }
         if (result.replayable()) {
             output().detail("replay it with");
-            output().line(verifier().command(result.schedule()));
+            output().line(verifier.command(result.schedule()));
         }
         output().result(json(result, exit).put("report", page));
         return exit;

@@ -14,7 +14,6 @@ import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.check.ScheduleJudge;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
@@ -74,7 +73,9 @@ final class ReplayCommand extends Subcommand {
                     .put("schedules", files.stream().map(this::testCase).toList()));
             return ExitCode.OK;
         }
-        UsageException.requirePositive("--times", times);
+        if (times < 1) {
+            throw new UsageException("--times must be at least 1, was " + times);
+        }
         if (trace != null) {
             TextFile.check("--trace", trace, files.get(0));
         }
@@ -105,10 +106,9 @@ final class ReplayCommand extends Subcommand {
         try {
             Path file = Path.of(name);
             Schedule schedule = readSchedule(name).schedule();
-            String command = environment().verifier(classPath, output()).command(file);
+            String command = environment().context(classPath, output()).verifier().command(file);
             try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
-                CaseResult result = new ScheduleJudge(file, schedule, resolved, command).judge();
-                return json.put("case", JsonParts.testCase(result));
+                return json.put("case", new ScheduleJudge(file, schedule, resolved, command).judge());
             }
         } catch (UsageException e) {
             return json.put("message", e.about(name).getMessage());

@@ -8,9 +8,7 @@ import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
@@ -44,15 +42,11 @@ final class FuzzMojo extends HeddleMojo {
                     + " -Dheddle.scenarios=com.example.MyScenario");
         }
         deleteReports(scenarios);
-        List<String> violations = new ArrayList<>();
-        Set<String> errors = new LinkedHashSet<>();
+        List<TestReport> reports = new ArrayList<>();
         for (String scenario : scenarios) {
-            TestReport report = new TestReport(scenario, List.of(fuzz(scenario)));
-            violations.addAll(report(report));
-            errors.addAll(report.errors());
+            reports.add(report(scenario, List.of(fuzz(scenario))));
         }
-        requireNoErrors(errors);
-        requireNoViolations(violations);
+        requireAllPassed(reports);
     }
 
     private Case fuzz(String scenario) throws IOException {
@@ -61,9 +55,7 @@ final class FuzzMojo extends HeddleMojo {
                 .add(search.values().arguments(supportedSettings()));
         String name = search.caseName();
         getLog().info("running " + scenario + ", " + name);
-        ResultJson json = heddle(options, isShort(search.values()) ? CommandLine.SHORT_RUN : List.of());
-        Case result = json.testCase(name);
-        return json.has("report") ? result.shownIn(json.text("report")) : result;
+        return heddle(options, isShort(search.values()) ? CommandLine.SHORT_RUN : List.of()).testCase(name);
     }
 
     /** Returns true if a search probably takes seconds. Clusters and HTTP servers have much longer executions. */

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -190,7 +189,7 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     /** Fails the goal with the given errors, if any. */
-    final void requireNoErrors(Collection<String> errors) throws MojoExecutionException {
+    final void requireNoErrors(List<String> errors) throws MojoExecutionException {
         if (!errors.isEmpty()) {
             Path tests = Path.of(project.getBuild().getTestOutputDirectory());
             String fix = Files.exists(tests) ? "" : "; " + relative(tests) + " does not exist: compile the tests first,"
@@ -199,10 +198,12 @@ abstract class HeddleMojo extends AbstractMojo {
         }
     }
 
-    /** Fails the goal if there are violations, which were logged before. */
-    final void requireNoViolations(List<String> logged) throws MojoFailureException {
-        if (!logged.isEmpty()) {
-            throw new MojoFailureException(Quantity.of(logged.size(), "failure") + "; see above, and the reports in "
+    /** Fails the goal if a report has errors, or failures that were logged before. */
+    final void requireAllPassed(List<TestReport> all) throws MojoExecutionException, MojoFailureException {
+        requireNoErrors(all.stream().flatMap(report -> report.errors().stream()).distinct().toList());
+        long failures = all.stream().mapToLong(report -> report.count(TestReport.Status.FAILED)).sum();
+        if (failures > 0) {
+            throw new MojoFailureException(Quantity.of(failures, "failure") + "; see above, and the reports in "
                     + relative(reports()));
         }
     }
@@ -290,23 +291,20 @@ abstract class HeddleMojo extends AbstractMojo {
         EarlierResults.delete(reports(), TestReport.fileNames(names)::contains);
     }
 
-    /** Writes a report, and logs it except for errors, which the caller throws. Returns a line for each failure. */
-    final List<String> report(TestReport report) throws IOException {
+    /** Writes a report, and logs it except for errors, which the caller throws. Returns the report. */
+    final TestReport report(String name, List<TestReport.Case> cases) throws IOException {
+        TestReport report = new TestReport(name, cases);
         report.write(reports());
-        List<String> failures = new ArrayList<>();
         for (TestReport.Case c : report.cases()) {
             String line = report.name() + ", " + c.name() + ": " + (c.message().isEmpty() ? "passed" : c.message());
             switch (c.status()) {
                 case PASSED -> getLog().info(line);
                 case SKIPPED -> getLog().warn(line);
-                case FAILED -> {
-                    failures.add(line);
-                    getLog().error(line);
-                }
+                case FAILED -> getLog().error(line);
                 case ERROR -> {}
             }
             c.text().lines().forEach(l -> getLog().info("  " + l));
         }
-        return failures;
+        return report;
     }
 }

@@ -114,8 +114,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.add("interrupted; what was found so far is saved");
         }
         if (result.finds().isEmpty()) {
-            lines.add((exit() != ExitCode.OK ? "nothing was found: "
-                    : tally().extent().causes().isEmpty() ? "no violation: " : "no other violation: ") + effort());
+            lines.add((exit() == ExitCode.OK ? result.conclusion() : "nothing was found") + ": " + effort());
             if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
                 lines.add("short search: some bugs appear only once in "
                         + Quantity.of(FEW_EXECUTIONS, "execution") + "; increase --time");

@@ -5,7 +5,6 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Verification;
-import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.process.ExitCode;
 import java.util.List;
 
@@ -57,13 +56,5 @@ public final class JsonParts {
                 .put("externals", schedule.externals())
                 .put("length", schedule.length())
                 .put("nodes", schedule.header().nodes());
-    }
-
-    /** Returns the member {@code case}, the result of a test case for the Maven plugin. */
-    public static Json testCase(CaseResult result) {
-        return new Json()
-                .put("status", result.status().name())
-                .put("message", result.message())
-                .put("details", result.details());
     }
 }

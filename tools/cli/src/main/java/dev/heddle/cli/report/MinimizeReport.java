@@ -87,16 +87,10 @@ public record MinimizeReport(MinimizedFind result) {
         String nodes = small.header().nodes() == start.header().nodes()
                 ? ""
                 : ", " + small.header().nodes() + " of " + Quantity.of(start.header().nodes(), "node");
-        String early = switch (minimized.ending()) {
-            case DONE -> "";
-            case TIME -> " (time limit reached)";
-            case STEPS -> " (step limit reached)";
-            case STOPPED -> " (interrupted)";
-        };
         return String.format(Locale.ROOT,
                 "minimized to %s%s: from %,d, %s in %.1f s%s%s%s",
                 small.length(), nodes, start.events().size(),
-                Quantity.of(minimized.replays(), "replay"), minimized.nanos() / 1e9, early,
+                Quantity.of(minimized.replays(), "replay"), minimized.nanos() / 1e9, result.earlyEnd(),
                 minimized.oneMinimal() ? ", 1-minimal" : "",
                 Boolean.TRUE.equals(result.verification().confirmed())
                         ? ", repeats in a fresh JVM"
