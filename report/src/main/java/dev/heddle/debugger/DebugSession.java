@@ -123,17 +123,15 @@ public final class DebugSession {
         return null;
     }
 
-    /** Moves back to the last earlier step that matches a stop; returns the stop, or null if no step matches. */
-    public Stop goBack(List<Stop> stops) {
+    /** Moves back to the last earlier step that matches a stop. Returns false if there is none. */
+    public boolean goBack(Stop stop) {
         for (int step = position - 1; step > 0; step--) {
-            for (Stop stop : stops) {
-                if (stop.matches(timeline, step)) {
-                    position = step;
-                    return stop;
-                }
+            if (stop.matches(timeline, step)) {
+                position = step;
+                return true;
             }
         }
-        return null;
+        return false;
     }
 
     /** Returns true in simulated time, in which a schedule contains interventions only. */

@@ -148,11 +148,6 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return invariants.stream().map(Invariant::id).toList();
     }
 
-    /** Returns the options with which schedules of this target are replayed. */
-    public RunOptions runOptions() {
-        return RunOptions.of(header);
-    }
-
     /** Replays a schedule strictly. Returns its steps, or null if a handler hangs. */
     public ExecutionRecord record(Schedule schedule) {
         return Replay.recording(schedule).run(ofSize(schedule.header().nodes()), invariants()).record();
@@ -176,7 +171,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     }
 
     private Replayer replayer(Target own) {
-        return new Replayer(own, own.invariants(invariants()), runOptions());
+        return new Replayer(own, own.invariants(invariants()), RunOptions.of(header));
     }
 
     /** Returns the lines of a source file, or none; see {@link CodeUnderTest#source}. */

@@ -7,7 +7,7 @@ import java.util.TimerTask;
 import java.util.function.Consumer;
 
 /** A status that is written to the log of a build or a test at intervals, until it is closed. */
-public final class StatusLog extends StatusDisplay {
+public class StatusLog extends StatusDisplay {
     /** The usual time before the first line. */
     public static final Duration DELAY = Duration.ofSeconds(BRIEF_SECONDS);
     /** The usual time between two lines. */

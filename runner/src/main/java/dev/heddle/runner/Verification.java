@@ -44,8 +44,4 @@ public record Verification(Status status, String output) {
     public boolean failed() {
         return status == Status.DIVERGED || status == Status.REJECTED;
     }
-
-    public Verification renamed(String from, String to) {
-        return new Verification(status, output.replace(from, to));
-    }
 }

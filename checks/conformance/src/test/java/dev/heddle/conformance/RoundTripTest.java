@@ -72,7 +72,8 @@ class RoundTripTest {
         try (ResolvedTarget resolved = ResolvedTarget.open(CATALOG.open(header.target(), classPath), header, "")) {
             Target target = resolved.target();
             RunOptions options =
-                    resolved.runOptions().withLimits(Choices.limits(0, Long.MAX_VALUE, target, header.timing()));
+                    RunOptions.of(resolved.header())
+                            .withLimits(Choices.limits(0, Long.MAX_VALUE, target, header.timing()));
             FuzzSettings settings = new FuzzSettings(target.workload(), target.clients(),
                     target.preferences().commands(), Faults.all(header.network()), Map.of());
             try (RoundTrip trip = new RoundTrip(target, target.invariants(), options, resolved.header())) {

@@ -78,7 +78,7 @@ final class MoveCommands {
     }
 
     private void backTo(Stop wanted) {
-        if (session.goBack(List.of(wanted)) == null) {
+        if (!session.goBack(wanted)) {
             throw missed("no step before this one", wanted);
         }
     }

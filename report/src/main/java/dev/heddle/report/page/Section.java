@@ -15,11 +15,6 @@ public sealed interface Section permits Section.Table, Section.Notes, Section.Li
         return "<section class=\"card\"><h2>" + Document.escaped(title()) + "</h2>" + body() + "</section>";
     }
 
-    /** Returns the whole section as HTML that shows only its title until it is unfolded. */
-    default String folded() {
-        return "<details class=\"card\"><summary>" + Document.escaped(title()) + "</summary>" + body() + "</details>";
-    }
-
     /** A table of counts. The first column names the rows; an empty cell means "never". */
     record Table(String title, List<String> columns, List<List<String>> rows) implements Section {
         @Override

@@ -15,7 +15,7 @@ public record SourceListing(SourceFile file) implements Section {
 
     @Override
     public String html() {
-        return folded();
+        return "<details class=\"card\"><summary>" + Document.escaped(title()) + "</summary>" + body() + "</details>";
     }
 
     @Override

@@ -4,15 +4,14 @@ import dev.heddle.harness.audit.Recording;
 import dev.heddle.harness.audit.RoundTrip;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Watchdog;
-import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
@@ -29,9 +28,7 @@ import java.util.stream.IntStream;
  *
  * @param schedule the schedule to replay, or null to fuzz
  */
-public record AuditPlan(
-        ResolvedTarget target, Schedule schedule, RunOptions options, StrategyFactory strategy, FuzzSettings settings,
-        int executions) {
+public record AuditPlan(ResolvedTarget target, Schedule schedule, CampaignOptions options, int executions) {
     /** A finished recording, with the first rejected or diverged outcome, or null. */
     public record Recorded(long steps, Outcome failure) {
         public int exit() {
@@ -54,7 +51,7 @@ public record AuditPlan(
     public Recorded record(Target instance, boolean freshSystems, Path path) {
         try (BufferedWriter file = Files.newBufferedWriter(path)) {
             Recording recording = new Recording(instance, instance.invariants(target.invariants()),
-                    options.withFreshSystems(freshSystems), line -> write(line, file));
+                    options.run().withFreshSystems(freshSystems), line -> write(line, file));
             try {
                 HangGuard.call(() -> {
                     run(recording, instance);
@@ -78,11 +75,11 @@ public record AuditPlan(
         if (schedule != null) {
             return Optional.empty();
         }
-        FuzzSettings own = settings.withWorkload(instance.workload());
-        try (RoundTrip trip = HangGuard.open(
-                () -> new RoundTrip(instance, instance.invariants(target.invariants()), options, target.header()))) {
+        FuzzSettings own = options.settings().withWorkload(instance.workload());
+        try (RoundTrip trip = HangGuard.open(() -> new RoundTrip(
+                instance, instance.invariants(target.invariants()), options.run(), target.header()))) {
             return HangGuard.call(() -> IntStream.range(0, executions).boxed()
-                    .flatMap(i -> trip.difference(i, strategy, own)
+                    .flatMap(i -> trip.difference(i, options.strategy(), own)
                             .map(text -> "execution " + i + ": " + text).stream())
                     .findFirst(), trip::heartbeat);
         }
@@ -92,8 +89,8 @@ public record AuditPlan(
         if (schedule != null) {
             recording.replay(schedule, executions);
         } else {
-            recording.campaign(
-                    strategy, settings.withWorkload(instance.workload()), target.header().seed(), executions);
+            recording.campaign(options.strategy(), options.settings().withWorkload(instance.workload()),
+                    target.header().seed(), executions);
         }
     }
 

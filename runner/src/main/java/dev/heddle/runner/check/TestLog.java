@@ -2,18 +2,16 @@ package dev.heddle.runner.check;
 
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.RunListener;
-import dev.heddle.runner.StatusDisplay;
 import dev.heddle.runner.StatusLog;
 import dev.heddle.runner.pipeline.ScenarioFailure;
 
 /** Prints the notes of a test to standard error and, if the test takes long, what it is doing. */
-public final class TestLog implements RunListener, AutoCloseable {
+public final class TestLog extends StatusLog implements RunListener {
     static {
         TargetClassPath.beforeWeaving(TestLog::print);
     }
 
     private final String test;
-    private final StatusDisplay status;
     /** The shutdown hook that tells why a test has no result. */
     private final Thread onShutdown;
 
@@ -22,9 +20,9 @@ public final class TestLog implements RunListener, AutoCloseable {
      * @param work what the test does first
      */
     public TestLog(String test, String work) {
+        super(line -> print(test + ": " + line), DELAY, INTERVAL);
         this.test = test;
-        status = new StatusLog(line -> print(test + ": " + line), StatusLog.DELAY, StatusLog.INTERVAL);
-        status.begins(work);
+        begins(work);
         onShutdown = new Thread(() -> print(test + ": interrupted, so there is no result; run it again"));
         Runtime.getRuntime().addShutdownHook(onShutdown);
     }
@@ -47,18 +45,8 @@ public final class TestLog implements RunListener, AutoCloseable {
     }
 
     @Override
-    public void begins(String work) {
-        status.begins(work);
-    }
-
-    @Override
-    public void progress(String lines) {
-        status.progress(lines);
-    }
-
-    @Override
     public void close() {
-        status.close();
+        super.close();
         try {
             Runtime.getRuntime().removeShutdownHook(onShutdown);
         } catch (IllegalStateException shuttingDown) {

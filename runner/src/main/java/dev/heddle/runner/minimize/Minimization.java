@@ -4,6 +4,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
@@ -63,7 +64,8 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
             int exit = e.absent() ? ExitCode.NOT_REPRODUCED : ExitCode.DIVERGED;
             return MinimizedFind.refused(new Refusal(exit, e.getMessage(), null), null);
         } catch (UncontrolledException e) {
-            return MinimizedFind.refused(Refusal.rejected(e.behavior()), progress.saveBest());
+            String message = "while minimizing, " + e.behavior().what() + ": " + e.behavior().remedy();
+            return MinimizedFind.refused(new Refusal(ExitCode.REJECTED, message, e.behavior()), progress.saveBest());
         }
     }
 
@@ -84,8 +86,8 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     }
 
     private Experiment experiment(Schedule schedule, List<EngineExperiment> all) {
-        EngineExperiment experiment = new EngineExperiment(
-                target.ofAnySizeForWorker(), Set.copyOf(target.invariants()), target.runOptions(), terms.fresh())
+        EngineExperiment experiment = new EngineExperiment(target.ofAnySizeForWorker(),
+                Set.copyOf(target.invariants()), RunOptions.of(target.header()), terms.fresh())
                 .keepingReceiversOf(schedule, target.target().workload());
         all.add(experiment);
         return experiment;

@@ -6,7 +6,6 @@ import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
-import dev.heddle.runner.process.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -29,12 +28,7 @@ public record MinimizedFind(
      *
      * @param uncontrolled the target's uncontrolled behavior, or null
      */
-    public record Refusal(int exit, String message, UncontrolledBehavior uncontrolled) {
-        static Refusal rejected(UncontrolledBehavior uncontrolled) {
-            return new Refusal(ExitCode.REJECTED,
-                    "while minimizing, " + uncontrolled.what() + ": " + uncontrolled.remedy(), uncontrolled);
-        }
-    }
+    public record Refusal(int exit, String message, UncontrolledBehavior uncontrolled) {}
 
     /** @param best the best schedule so far, or null */
     static MinimizedFind refused(Refusal refusal, Path best) {

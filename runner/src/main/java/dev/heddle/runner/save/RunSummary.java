@@ -32,12 +32,6 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     /** The number of tests that the Markdown explains. The comment of a pull request has a limited size. */
     private static final int MAX_EXPLAINED = 20;
 
-    /** See {@link Verdict#ofTests}. */
-    public Verdict verdict(boolean shard, String setting) {
-        return Verdict.ofTests(new Verdict.TestCounts(count(Kind.FAILED) + count(Kind.FLAKY), count(Kind.REJECTED),
-                count(Kind.PASSED) + count(Kind.KNOWN) + count(Kind.FIXED)), shard, setting);
-    }
-
     /** Returns a line such as {@code 214 tests, 100 orders each: 1 flaky, 213 passed}. */
     public String summary() {
         String counts = Stream.of(Kind.values()).filter(kind -> count(kind) > 0)

@@ -60,7 +60,7 @@ record BuildFolder(Path path, int module) {
                 all.sort(Comparator.comparing(TestVerdict::className));
                 new ShardResult(module, shard, all).write(path);
                 RunSummary reports = new RunSummary(all, path);
-                Verdict verdict = reports.verdict(shard.isShard(), EmbeddedSuite.ACCEPT);
+                Verdict verdict = Verdict.ofTests(all, shard.isShard(), EmbeddedSuite.ACCEPT);
                 reports.writeMarkdown(verdict);
                 return reports.summary() + "; all results: " + reports.writePage(verdict);
             }));

@@ -8,7 +8,6 @@ import dev.heddle.runner.check.BuildTool;
 import dev.heddle.runner.check.CallingTest;
 import dev.heddle.runner.check.TestLog;
 import dev.heddle.runner.process.Launch;
-import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.settings.SettingValues;
@@ -79,11 +78,8 @@ public final class EmbeddedSuite {
      */
     public static List<TestVerdict> withAcceptedTestsRun(
             Class<?> type, List<String> tests, List<TestVerdict> verdicts) {
-        return plainly(TestClasses.of(type)).withAcceptedTestsRun(verdicts, new TestSelection(type.getName(), tests));
-    }
-
-    private static PlainResults plainly(TestClasses classes) {
-        return new PlainResults(new PlainRun(classes, TestLog::print)::run);
+        return new PlainResults(new PlainRun(TestClasses.of(type), TestLog::print)::run)
+                .withAcceptedTestsRun(verdicts, new TestSelection(type.getName(), tests));
     }
 
     /** Like {@link #judge}, but does not run accepted unsupported tests without Heddle. */
@@ -110,11 +106,12 @@ public final class EmbeddedSuite {
             Map<Class<?>, List<String>> classes, UnaryOperator<String> settings) {
         Map<Class<?>, CompletableFuture<List<TestVerdict>>> results = new LinkedHashMap<>();
         classes.keySet().forEach(type -> results.put(type, new CompletableFuture<>()));
+        if (classes.isEmpty()) {
+            return results;
+        }
         Thread suite = new Thread(() -> {
             try {
-                if (!classes.isEmpty()) {
-                    BuildProperties.ignoredByExistingTests(settings, System.getenv()).forEach(TestLog::print);
-                }
+                BuildProperties.ignoredByExistingTests(settings, System.getenv()).forEach(TestLog::print);
                 judgeAndSave(classes, new Build(settings), (type, verdicts) -> results.get(type).complete(verdicts));
             } catch (RuntimeException | Error e) {
                 results.values().forEach(future -> future.completeExceptionally(e));
@@ -134,11 +131,8 @@ public final class EmbeddedSuite {
             Map<Class<?>, List<String>> classes, Build build, BiConsumer<Class<?>, List<TestVerdict>> receiver) {
         Map<String, Class<?>> own = new TreeMap<>();
         classes.keySet().stream().filter(build::isInShard).forEach(type -> own.put(type.getName(), type));
-        boolean saves = !classes.isEmpty();
         BuildFolder folder = build.folder();
-        if (saves) {
-            folder.begin(build.shard(), own.keySet());
-        }
+        folder.begin(build.shard(), own.keySet());
         Map<String, List<TestVerdict>> judged = new TreeMap<>();
         simulate(classes, OrderPlan.EXECUTIONS, build, new SuiteRun.Verdicts() {
             @Override
@@ -151,17 +145,12 @@ public final class EmbeddedSuite {
                 }
             }
         });
-        if (saves) {
-            folder.save(build.shard(), judged).ifPresent(TestLog::print);
-        }
+        folder.save(build.shard(), judged).ifPresent(TestLog::print);
         classes.keySet().forEach(type -> receiver.accept(type, judged.getOrDefault(type.getName(), List.of())));
     }
 
     private static List<TestVerdict> simulate(
             Map<Class<?>, List<String>> classes, int executions, Build build, SuiteRun.Verdicts receiver) {
-        if (classes.isEmpty()) {
-            return List.of();
-        }
         Class<?> first = classes.keySet().iterator().next();
         SuiteOptions options = options(classes.keySet(), executions, build);
         List<TestSelection> selected = classes.keySet().stream().filter(build::isInShard)
@@ -195,8 +184,8 @@ public final class EmbeddedSuite {
         Build build = new Build(properties);
         List<TestVerdict> others =
                 unreported.stream().map(one -> one.accepting(build.acceptsUnsupported())).toList();
-        Verdict verdict = new RunSummary(Stream.concat(reported.stream(), others.stream()).toList(),
-                build.folder().path()).verdict(build.shard().isShard(), ACCEPT);
+        Verdict verdict = Verdict.ofTests(Stream.concat(reported.stream(), others.stream()).toList(),
+                build.shard().isShard(), ACCEPT);
         return verdict.passed() || reported.stream().anyMatch(TestVerdict::failsBuild)
                 ? Optional.empty()
                 : Optional.of(error(

@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.runner.process.ExitCode;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,14 +18,6 @@ import java.util.Optional;
 public record Verdict(int exit, String reason) {
     public static final Verdict PASS = new Verdict(ExitCode.OK, "");
     public static final Verdict INTERRUPTED = new Verdict(ExitCode.INTERRUPTED, "the run was interrupted");
-
-    /**
-     * The numbers of existing tests with each result.
-     *
-     * @param unsupported the tests that Heddle cannot run, unless the user has accepted that
-     * @param passed the tests that have passed, or have failed only as listed
-     */
-    public record TestCounts(long failed, long unsupported, long passed) {}
 
     /** Judges a search without a failure. */
     public static Verdict ofSearch(SearchEvidence search) {
@@ -50,14 +43,16 @@ public record Verdict(int exit, String reason) {
      * @param shard true for one of several parts of a run, which may be empty; their merge is judged again
      * @param setting the words with which the user accepts unsupported tests, such as an option
      */
-    public static Verdict ofTests(TestCounts tests, boolean shard, String setting) {
-        if (tests.failed > 0) {
+    public static Verdict ofTests(List<TestVerdict> tests, boolean shard, String setting) {
+        long unsupported = tests.stream().filter(test -> test.outcome() == TestVerdict.Kind.REJECTED).count();
+        boolean checked = tests.stream().anyMatch(test -> test.hasPassed() || test.outcome() == TestVerdict.Kind.KNOWN);
+        if (tests.stream().anyMatch(TestVerdict::isFailure)) {
             return new Verdict(ExitCode.VIOLATION, "");
-        } else if (tests.unsupported > 0) {
-            return new Verdict(ExitCode.REJECTED, Quantity.of(tests.unsupported, "test is", "tests are")
+        } else if (unsupported > 0) {
+            return new Verdict(ExitCode.REJECTED, Quantity.of(unsupported, "test is", "tests are")
                     + " unsupported, and so not checked; " + howToAccept(setting));
         }
-        return tests.passed > 0 || shard ? PASS : new Verdict(ExitCode.USAGE, "no test was checked: there are none,"
+        return checked || shard ? PASS : new Verdict(ExitCode.USAGE, "no test was checked: there are none,"
                 + " or all were skipped or unsupported; select or enable a test that Heddle can run");
     }
 

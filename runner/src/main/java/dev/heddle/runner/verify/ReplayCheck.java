@@ -25,7 +25,8 @@ public record ReplayCheck(RunContext context, ResolvedTarget target, RunFiles fi
         if (Files.exists(SecondHashes.beside(file))) {
             files.rename(SecondHashes.beside(file), SecondHashes.beside(renamed).getFileName().toString());
         }
-        return new Verified(renamed, result.renamed(file.toString(), renamed.toString()));
+        String output = result.output().replace(file.toString(), renamed.toString());
+        return new Verified(renamed, new Verification(result.status(), output));
     }
 
     private void saveHashes(Path file, Schedule schedule) {

@@ -246,7 +246,7 @@ class WholeBuildTest {
         Map<String, TestVerdict> verdicts =
                 run("Mixed", new OrderPlan(2, null, 1, OrderPlan.UNTIMED), accepted(false), 1);
         assertEquals(Kind.KNOWN, verdicts.get(FLAKY).outcome());
-        assertEquals(Verdict.PASS, new RunSummary(List.copyOf(verdicts.values()), folder).verdict(false, ""));
+        assertEquals(Verdict.PASS, Verdict.ofTests(List.copyOf(verdicts.values()), false, ""));
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.audit.TraceComparison.Difference;
-import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
@@ -70,9 +69,7 @@ final class AuditCommand extends Subcommand {
                 ? environment().open(asked, configuration.classPath(), values)
                 : environment().open(asked, configuration.classPath())) {
             Header header = opened.header();
-            CampaignOptions options = search.campaign(opened);
-            AuditPlan plan =
-                    new AuditPlan(opened, schedule, options.run(), options.strategy(), options.settings(), executions);
+            AuditPlan plan = new AuditPlan(opened, schedule, search.campaign(opened), executions);
             status().begins(record == null ? "recording and comparing executions" : "recording executions");
             if (record != null) {
                 return recordOnly(plan);

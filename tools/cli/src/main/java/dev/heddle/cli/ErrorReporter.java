@@ -49,7 +49,8 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
     private int rejected(UncontrolledBehavior uncontrolled) {
         output.remark("rejected: " + uncontrolled.what());
         uncontrolled.details().forEach(output::note);
-        output.rejected(uncontrolled.what(), JsonParts.rejected(uncontrolled));
+        output.result(
+                output.ended(ExitCode.REJECTED, uncontrolled.what()).put("rejected", JsonParts.rejected(uncontrolled)));
         return ExitCode.REJECTED;
     }
 
@@ -66,7 +67,7 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
         }
         String report = internal(e);
         output.remark(report);
-        output.failed(ExitCode.INTERNAL, report);
+        output.result(output.ended(ExitCode.INTERNAL, report));
         return ExitCode.INTERNAL;
     }
 
@@ -85,7 +86,7 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
         if (output.debug()) {
             output.err().print(stackTrace(e));
         }
-        output.failed(ExitCode.USAGE, line);
+        output.result(output.ended(ExitCode.USAGE, line));
         return ExitCode.USAGE;
     }
 

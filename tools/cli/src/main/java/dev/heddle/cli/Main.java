@@ -84,7 +84,7 @@ public final class Main {
     static int run(Environment environment, String... arguments) {
         List<String> all = Arrays.asList(arguments);
         Output output = new Output(environment.out(), environment.err(), all);
-        environment.interrupts().lastWords(output::interrupted);
+        environment.interrupts().lastWords(() -> output.result(output.ended(ExitCode.INTERRUPTED, "interrupted")));
         if (!output.quiet() && (Environment.hasTerminal() || Launch.isInBuild())) {
             // The Maven plugin holds back lines that begin with "heddle: " until the end, so its note has no prefix.
             TargetClassPath.beforeWeaving(Launch.isInBuild() ? output::note : output::remark);

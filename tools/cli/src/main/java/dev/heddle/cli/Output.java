@@ -2,7 +2,6 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -128,23 +127,9 @@ final class Output {
         }
     }
 
-    /** Prints the result of a command that failed. */
-    void failed(int exit, String message) {
-        result(ended("error", exit, message));
-    }
-
-    /** Prints the result of a command that ended early, as the target did something uncontrolled. */
-    void rejected(String message, Json uncontrolled) {
-        result(ended("rejected", ExitCode.REJECTED, message).put("rejected", uncontrolled));
-    }
-
-    /** Prints the result of an interrupted command. */
-    void interrupted() {
-        result(ended("interrupted", ExitCode.INTERRUPTED, "interrupted"));
-    }
-
-    private synchronized Json ended(String outcome, int exit, String message) {
-        Json object = JsonParts.result(outcome, exit, message);
+    /** Returns the result of a command that has ended early. */
+    synchronized Json ended(int exit, String message) {
+        Json object = JsonParts.result(exit, message);
         return seed == null ? object : object.put("seed", seed);
     }
 }

@@ -28,9 +28,8 @@ final class SuiteConclusion {
     static int print(
             RunSummary suite, Output output, boolean interrupted, boolean isPart, UnaryOperator<Json> more) {
         Setting<?> accept = Settings.ACCEPT_UNSUPPORTED;
-        Verdict verdict = interrupted
-                ? Verdict.INTERRUPTED
-                : suite.verdict(isPart, Launch.isInBuild() ? "-D" + accept.property() : accept.option());
+        String spelling = Launch.isInBuild() ? "-D" + accept.property() : accept.option();
+        Verdict verdict = interrupted ? Verdict.INTERRUPTED : Verdict.ofTests(suite.verdicts(), isPart, spelling);
         String summary = interrupted ? "interrupted; so far " + suite.summary()
                 : suite.verdicts().isEmpty() && isPart ? "there are no tests in this shard" : suite.summary();
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
