@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The facts that tell the failures of a scenario or a test apart. Nothing that Heddle sees can prove that two failures
- * show the same bug, so a signature has everything in which different bugs are likely to differ. It has none of
- * Heddle's sentences, so that a list of accepted failures survives their rewording.
+ * show the same bug, so a signature has everything in which different bugs are likely to differ. It has a violation's
+ * evidence instead of its description if possible, so that a list of accepted failures survives a rewording.
  *
  * @param kind the property, or the class of the exception
  * @param locations the source locations, or the kind of step that broke the property
@@ -29,7 +29,10 @@ public record FailureSignature(String kind, List<String> locations, List<String>
      * @param step the kind of message, timer or task that was handled last; empty if it does not matter
      */
     static FailureSignature of(Violation violation, String step, Schedule schedule) {
-        List<String> values = stableParts(violation.evidence().values());
+        List<String> evidence = stableParts(violation.evidence().values());
+        // Without names in the evidence, only the description keeps an accepted failure from hiding another.
+        boolean hasNames = evidence.stream().flatMapToInt(String::chars).anyMatch(Character::isLetter);
+        List<String> values = hasNames ? evidence : stableParts(List.of(violation.detail()));
         return violation.kind().contains("@") && !violation.kind().endsWith(Violation.NOWHERE)
                 ? new FailureSignature(violation.shape(), List.of(), values, List.of())
                 : new FailureSignature(violation.shape(), stableParts(List.of(step)), values, faults(schedule));
@@ -48,7 +51,7 @@ public record FailureSignature(String kind, List<String> locations, List<String>
 
     private static List<String> stableParts(List<String> values) {
         return values.stream().flatMap(value -> Stream.of(withoutValues(value).split("[,;] ")))
-                .filter(part -> part.chars().anyMatch(Character::isLetter)).distinct().toList();
+                .filter(part -> !part.isEmpty()).distinct().toList();
     }
 
     private static String withoutValues(String text) {

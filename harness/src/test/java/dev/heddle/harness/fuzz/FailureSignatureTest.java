@@ -66,6 +66,20 @@ class FailureSignatureTest {
     }
 
     @Test
+    void theDescriptionTellsViolationsWithoutEvidenceApart() {
+        String lost = cause(Violation.of("paid", List.of(), "order 7 was lost"), "Pay");
+        assertEquals(lost, cause(Violation.of("paid", List.of(), "order 12 was lost"), "Pay"));
+        assertNotEquals(lost, cause(Violation.of("paid", List.of(), "order 7 was charged twice"), "Pay"));
+    }
+
+    @Test
+    void aWrongReplyDiffersFromAMissingOne() {
+        Violation missing = Violation.of("kept", List.of(), Clause.of("%s got no reply", "list"));
+        Violation wrong = Violation.of("kept", List.of(), Clause.of("%s got %s", "list", "[]"));
+        assertNotEquals(cause(missing, ""), cause(wrong, ""));
+    }
+
+    @Test
     void aSignatureIsOneLine() {
         assertEquals("no-uncaught-exception Oops@Bank.pay on two lines", cause(thrown("two\n  lines"), "Pay"));
     }
