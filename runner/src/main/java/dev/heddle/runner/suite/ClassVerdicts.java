@@ -118,8 +118,13 @@ final class ClassVerdicts {
 
     private TestVerdict verdict(String test, TestTally tally) {
         if (tally.failing != null) {
-            return failure(test, tally);
-        } else if (tally.rejection != null) {
+            TestVerdict failure = failure(test, tally);
+            // An unsupported operation has ended the test's search, which a listed failure must not hide.
+            if (failure.isFailure() || !tally.isListed() || tally.rejection == null) {
+                return failure;
+            }
+        }
+        if (tally.rejection != null) {
             return of(test, Kind.REJECTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
                     List.of("fix: " + tally.rejection.remedy()));
         }

@@ -1,0 +1,42 @@
+package dev.heddle.runner.suite;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.verdict.TestVerdict.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junitpioneer.jupiter.SetSystemProperty;
+
+@Tag("long")
+class ClassVerdictsTest {
+    private static final String NAME = "dev.heddle.awkward.FlakyThenUnsupported#counts";
+    private static final int EXECUTIONS = 30;
+
+    @Test
+    @SetSystemProperty(key = "unsupported", value = "false")
+    void anAcceptedFailureDoesNotHideAnUnsupportedOperation(@TempDir Path directory) throws IOException {
+        Path list = Files.writeString(directory.resolve(AcceptedFailures.FILE_NAME),
+                NAME + "\n  fails with AssertionFailedError at FlakyThenUnsupported.counts+6");
+        OrderPlan plan = new OrderPlan(1, null, EXECUTIONS + 1, OrderPlan.UNTIMED);
+        SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), plan, List.of(),
+                AcceptedFailures.read(list, false), directory, Path::toString);
+        ClassRun run = new ClassRun(
+                TestSelection.parse(NAME), new FailureFiles(options, note -> {}), null, () -> false);
+        try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
+            IntStream.range(0, EXECUTIONS).forEach(number -> run.runOrder(executor, number));
+            assertEquals(Kind.KNOWN, run.judge(executor).get(0).outcome());
+
+            System.setProperty("unsupported", "true");
+            run.runOrder(executor, EXECUTIONS);
+            assertEquals(Kind.REJECTED, run.judge(executor).get(0).outcome());
+        }
+    }
+}
