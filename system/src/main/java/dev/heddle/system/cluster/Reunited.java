@@ -22,13 +22,19 @@ public final class Reunited {
         for (int node : members) {
             ClusterView view = ClusterView.of(cluster, node);
             if (view == null || view.reachableMembers() < members.length) {
-                String name = cluster.name(node);
-                return Violation.of("reunited", List.of(name), view == null
-                        ? name + " is not running"
-                        : name + " reaches " + view.reachableMembers() + " of " + members.length + " members")
-                        .showing(ClusterView.MEMBERS);
+                return violation(cluster.name(node), view, members.length);
             }
         }
         return null;
+    }
+
+    /** @param view null if the node is not running, which has a failure signature of its own */
+    static Violation violation(String node, ClusterView view, int members) {
+        if (view == null) {
+            return Violation.of("reunited", List.of(node), node + " is not running")
+                    .showing(ClusterView.MEMBERS, "notRunning");
+        }
+        String detail = node + " reaches " + view.reachableMembers() + " of " + members + " members";
+        return Violation.of("reunited", List.of(node), detail).showing(ClusterView.MEMBERS);
     }
 }
