@@ -2,8 +2,8 @@ package dev.heddle.runner.check;
 
 import dev.heddle.api.fuzz.Fuzzer;
 import dev.heddle.harness.schedule.ApplicationCode;
-import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.verdict.TestStatus;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -45,9 +45,9 @@ public record CallingTest(String testClass, String method, StackTraceElement[] s
      * @param prefix the beginning of each message, which names the case
      */
     void announce(String prefix, CaseResult result) {
-        if (result.status() == Status.SKIPPED) {
+        if (result.status() == TestStatus.SKIPPED) {
             throw new StaleScheduleException(prefix + result.text());
-        } else if (result.status() == Status.FAILED) {
+        } else if (result.status() == TestStatus.FAILED) {
             AssertionError error = new AssertionError(prefix + result.text());
             error.setStackTrace(stack);
             throw error;

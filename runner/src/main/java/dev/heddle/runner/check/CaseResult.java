@@ -2,8 +2,8 @@ package dev.heddle.runner.check;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.verdict.TestStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,14 +16,14 @@ import java.util.stream.Stream;
  * @param message one line, or empty if the case passed
  * @param details the explanation and the next steps; if the case passed, the limits of what it checked
  */
-public record CaseResult(Status status, String message, List<String> details) {
+public record CaseResult(TestStatus status, String message, List<String> details) {
     private static final int MAX_LINES = 200;
     /** The numbers of lines that are shown from the beginning and from the end of a longer text. */
     private static final int HEAD = 60;
     private static final int TAIL = 20;
 
     static CaseResult passed(List<String> notes) {
-        return new CaseResult(Status.PASSED, "", notes);
+        return new CaseResult(TestStatus.PASSED, "", notes);
     }
 
     /** Returns a failure in three parts: the problem, the explanation, and what to do. */
@@ -33,7 +33,7 @@ public record CaseResult(Status status, String message, List<String> details) {
         details.addAll(folded(how));
         details.add("");
         details.addAll(next);
-        return new CaseResult(Status.FAILED, what.get(0), details);
+        return new CaseResult(TestStatus.FAILED, what.get(0), details);
     }
 
     /**

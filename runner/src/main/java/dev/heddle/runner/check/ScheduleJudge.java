@@ -4,10 +4,10 @@ import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.verdict.TestStatus;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,9 +33,9 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         Replay.Result strict = replay(false);
         if (!(strict.outcome() instanceof Outcome.Diverged diverged)) {
             CaseResult result = judged(strict, "");
-            return result.status() != Status.PASSED || strict.otherServers().isEmpty()
+            return result.status() != TestStatus.PASSED || strict.otherServers().isEmpty()
                     ? result.with(strict.otherServers())
-                    : new CaseResult(Status.SKIPPED, "shows no violation, but may not have replayed exactly",
+                    : new CaseResult(TestStatus.SKIPPED, "shows no violation, but may not have replayed exactly",
                             strict.otherServers());
         }
         Divergence divergence = diverged.divergence();
@@ -49,7 +49,7 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         CaseResult result = judged(lenient,
                 " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)")
                 .with(lenient.otherServers());
-        return result.status() != Status.PASSED ? result : new CaseResult(Status.SKIPPED,
+        return result.status() != TestStatus.PASSED ? result : new CaseResult(TestStatus.SKIPPED,
                 "shows no violation, but no longer replays exactly: " + where,
                 List.of(expected, "  This is normal after the bug was fixed. If messages have changed, record the"
                         + " schedule again by fuzzing with the bug, or remove the file."))

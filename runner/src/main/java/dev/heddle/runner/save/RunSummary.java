@@ -4,6 +4,7 @@ import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.junit.Markdown;
 import dev.heddle.report.junit.TestReport;
+import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.report.page.Section;
 import dev.heddle.report.page.SummaryPage;
 import dev.heddle.runner.verdict.TestVerdict;
@@ -136,7 +137,8 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     }
 
     private static TestReport.Case testCase(TestVerdict verdict) {
-        return new TestReport.Case(verdict.test(), verdict.executions().seconds(), verdict.outcome().status(),
-                verdict.headline(), String.join("\n", verdict.explanation()));
+        Status status = Status.valueOf(verdict.outcome().status().name());
+        return new TestReport.Case(verdict.test(), verdict.executions().seconds(), status, verdict.headline(),
+                String.join("\n", verdict.explanation()));
     }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.runner.verdict;
 
-import dev.heddle.report.junit.TestReport.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,11 +74,11 @@ public record TestVerdict(
         }
 
         /** Returns the result that a build tool shows. */
-        public Status status() {
+        public TestStatus status() {
             return switch (this) {
-                case FAILED, FLAKY, REJECTED -> Status.FAILED;
-                case ACCEPTED, KNOWN, SKIPPED -> Status.SKIPPED;
-                case FIXED, PASSED -> Status.PASSED;
+                case FAILED, FLAKY, REJECTED -> TestStatus.FAILED;
+                case ACCEPTED, KNOWN, SKIPPED -> TestStatus.SKIPPED;
+                case FIXED, PASSED -> TestStatus.PASSED;
             };
         }
 
@@ -145,7 +144,7 @@ public record TestVerdict(
 
     /** Returns true if the test fails the build. */
     public boolean failsBuild() {
-        return outcome.status() == Status.FAILED;
+        return outcome.status() == TestStatus.FAILED;
     }
 
     /** Returns {@code CLASS#TEST}. */

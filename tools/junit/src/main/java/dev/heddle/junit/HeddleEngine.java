@@ -229,7 +229,7 @@ public final class HeddleEngine implements TestEngine {
 
     private static TestExecutionResult result(TestVerdict verdict) {
         return switch (verdict.outcome().status()) {
-            case FAILED, ERROR -> TestExecutionResult.failed(EmbeddedSuite.failure(verdict));
+            case FAILED -> TestExecutionResult.failed(EmbeddedSuite.failure(verdict));
             case SKIPPED -> TestExecutionResult.aborted(new TestAbortedException(verdict.headline()));
             case PASSED -> TestExecutionResult.successful();
         };

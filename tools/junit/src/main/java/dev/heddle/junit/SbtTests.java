@@ -164,7 +164,7 @@ public final class SbtTests implements Framework {
         @Override
         public Status status() {
             return switch (verdict.outcome().status()) {
-                case FAILED, ERROR -> Status.Failure;
+                case FAILED -> Status.Failure;
                 case SKIPPED -> Status.Skipped;
                 case PASSED -> Status.Success;
             };

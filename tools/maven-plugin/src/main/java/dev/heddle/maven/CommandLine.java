@@ -1,8 +1,6 @@
 package dev.heddle.maven;
 
 import dev.heddle.jvm.agent.AgentJar;
-import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.Launch;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -42,8 +40,13 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
 
     /** The prefix that distinguishes Heddle's messages from the application's output. */
     private static final String OWN_MESSAGE = "heddle: ";
+    /** The prefix of the lines that tell what a long run is doing. */
+    private static final String PROGRESS = "progress: ";
+    /** The prefix of the lines of a result that are shown as soon as they are known. */
+    private static final String RESULT = "result: ";
 
-    /** The time that Heddle has to report after Ctrl-C. */
+    /** The exit code after Ctrl-C, and the time that Heddle then has to report. */
+    private static final int INTERRUPTED = 130;
     private static final int REPORTING_SECONDS = 5;
 
     /**
@@ -93,7 +96,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
                 }
                 ResultJson json = ResultJson.parse(text);
                 unreported(messages, json.text("message")).forEach(log);
-                if (exit == ExitCode.INTERRUPTED) {
+                if (exit == INTERRUPTED) {
                     log.accept(json.text("message"));
                 }
                 return json;
@@ -111,9 +114,9 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
         List<String> others = new ArrayList<>();
         while (lines.hasNext()) {
             String line = lines.next();
-            if (line.startsWith(Launch.RESULT)) {
-                log.accept(line.substring(Launch.RESULT.length()));
-            } else if (line.startsWith(Launch.PROGRESS) || others.isEmpty() && !line.startsWith(OWN_MESSAGE)) {
+            if (line.startsWith(RESULT)) {
+                log.accept(line.substring(RESULT.length()));
+            } else if (line.startsWith(PROGRESS) || others.isEmpty() && !line.startsWith(OWN_MESSAGE)) {
                 log.accept(line);
             } else {
                 others.add(line);

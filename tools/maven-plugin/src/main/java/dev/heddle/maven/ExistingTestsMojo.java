@@ -3,7 +3,6 @@ package dev.heddle.maven;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.probe.TestLaunch;
 import dev.heddle.runner.Shard;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -36,6 +35,12 @@ import org.codehaus.plexus.util.FileUtils;
 
 /** The base of the goals that run the project's existing tests. */
 abstract class ExistingTestsMojo extends HeddleMojo {
+    /** The exit codes with which the command line reports results of tests. */
+    private static final int PASSED = 0;
+    private static final int USAGE = 2;
+    private static final int FAILED = 10;
+    private static final int REJECTED = 13;
+
     private static final String SKIPPING = "; or leave the goal out with -Dheddle.skip";
 
     /** The properties of the command line that a replay does not need, or must not show. */
@@ -93,12 +98,13 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 result.ifPresent(results::add);
             }
         }
-        for (MojoFailureException failure : results.stream().flatMap(result -> failureOf(result).stream()).toList()) {
-            // A goal that is bound to a phase fails at once, so that a module with a flaky test is not installed.
-            if (!calledDirectly() || modules().size() == 1 || schedule != null) {
-                throw failure;
+        // A goal that is bound to a phase fails at once, so that a module with a flaky test is not installed.
+        if (!calledDirectly() || modules().size() == 1 || schedule != null) {
+            for (ResultJson result : results) {
+                requirePassed(result);
             }
-            results().defer(project(), failure);
+        } else {
+            results.forEach(result -> failureOf(result).ifPresent(failure -> results().defer(project(), failure)));
         }
         end(false);
     }
@@ -131,8 +137,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                     .put("--time", timeLeft(remaining)).putAll("--classpath", classPath(launch, temporary)), launch,
                     List.of("-Dheddle.replay=" + replayCommand(), "-Dheddle.module=" + base()));
             int exit = (int) result.number("exit");
-            if (!List.of(ExitCode.OK, ExitCode.VIOLATION, ExitCode.REJECTED).contains(exit)
-                    && (exit != ExitCode.USAGE || !result.has("tests"))) {
+            if (!List.of(PASSED, FAILED, REJECTED).contains(exit) && (exit != USAGE || !result.has("tests"))) {
                 throw new MojoExecutionException(result.text("message"));
             }
             getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
@@ -217,10 +222,16 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 .max(Comparator.comparingInt(Path::getNameCount)).map(base()::equals).orElse(hasClass);
     }
 
+    private static void requirePassed(ResultJson result) throws MojoFailureException {
+        Optional<MojoFailureException> failure = failureOf(result);
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
     /** Returns the failure of a run. One that has checked no test is left to the verdict on the whole build. */
     private static Optional<MojoFailureException> failureOf(ResultJson result) {
-        return Optional.of(result)
-                .filter(json -> json.number("exit") == ExitCode.VIOLATION || json.number("exit") == ExitCode.REJECTED)
+        return Optional.of(result).filter(json -> json.number("exit") == FAILED || json.number("exit") == REJECTED)
                 .map(json -> new MojoFailureException(
                         json.text("message") + "; see above, and " + json.text("report")));
     }
@@ -254,7 +265,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             results().failDeferred(session().getResult(), project());
             all = List.of(sum);
         }
-        if (!all.isEmpty() && all.stream().allMatch(result -> result.number("exit") == ExitCode.USAGE)) {
+        if (!all.isEmpty() && all.stream().allMatch(result -> result.number("exit") == USAGE)) {
             throw new MojoFailureException(all.get(0).text("message") + SKIPPING);
         }
     }

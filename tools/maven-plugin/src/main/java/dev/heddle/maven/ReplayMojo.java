@@ -2,7 +2,6 @@ package dev.heddle.maven;
 
 import dev.heddle.report.junit.TestReport.Case;
 import dev.heddle.report.junit.TestReport.Status;
-import dev.heddle.runner.schedule.Corpus;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
@@ -56,9 +56,11 @@ final class ReplayMojo extends HeddleMojo {
     }
 
     /** Returns the schedules of the corpus, sorted by path. */
-    private List<String> corpusSchedules() {
-        return new Corpus(base().resolve(corpus()), anyTarget -> true).schedules().stream()
-                .map(file -> relative(file).toString()).toList();
+    private List<String> corpusSchedules() throws IOException {
+        Path corpus = base().resolve(corpus());
+        try (Stream<Path> files = Files.isDirectory(corpus) ? Files.walk(corpus) : Stream.empty()) {
+            return files.sorted().map(file -> relative(file).toString()).filter(f -> f.endsWith(".schedule")).toList();
+        }
     }
 
     /** Writes the page about a failed case, if its schedule can be followed exactly. */
