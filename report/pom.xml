@@ -34,6 +34,21 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The tests of the minimizer and of the narrator share their toy targets. -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/../minimizer/src/test/targets</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- The jar of the last build is shaded already. -->

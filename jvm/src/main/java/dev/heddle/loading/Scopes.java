@@ -1,6 +1,6 @@
 package dev.heddle.loading;
 
-import dev.heddle.harness.delivery.Impairment;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.library.ProjectSettings;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.schedule.ApplicationCode;

@@ -2,8 +2,8 @@ package dev.heddle.minimizer;
 
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.fault.Boot;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.schedule.Event;

@@ -4,7 +4,7 @@ import dev.heddle.harness.event.Arrive;
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Run;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;

@@ -2,7 +2,7 @@ package dev.heddle.debugger;
 
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.At;
-import dev.heddle.harness.fault.End;
+import dev.heddle.harness.external.End;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.ScheduleReplay;

@@ -16,7 +16,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.engine.TraceFormatter;
-import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.explanation.Story;
 import dev.heddle.runner.verdict.Verdict;
 import java.util.List;
 import java.util.Set;

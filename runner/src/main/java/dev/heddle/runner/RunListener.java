@@ -1,6 +1,6 @@
 package dev.heddle.runner;
 
-import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.explanation.Story;
 
 /** Receives the progress of a run. */
 public interface RunListener {

@@ -2,7 +2,7 @@ package dev.heddle.system;
 
 import dev.heddle.api.Commands;
 import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import dev.heddle.system.command.ClientCommands;
 import dev.heddle.system.command.SeededSource;
 import dev.heddle.system.reflection.Hooks;

@@ -1,8 +1,8 @@
 package dev.heddle.akka;
 
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Boot;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Recover;

@@ -18,7 +18,7 @@ import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.strategy.WithEnd;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.heddle.harness.delivery;
 
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ChangedMessage;

@@ -1,5 +1,6 @@
 package dev.heddle.harness.delivery;
 
+import dev.heddle.harness.host.Impairment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

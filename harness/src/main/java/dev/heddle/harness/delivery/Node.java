@@ -1,6 +1,8 @@
 package dev.heddle.harness.delivery;
 
 import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.host.AppVersion;
+import dev.heddle.harness.host.NetworkHost;
 import dev.heddle.harness.random.NodeRandom;
 
 /** A node: a top-level actor and all its descendants, which crash together. */

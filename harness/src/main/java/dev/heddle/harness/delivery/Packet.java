@@ -1,5 +1,7 @@
 package dev.heddle.harness.delivery;
 
+import dev.heddle.harness.host.Impairment;
+
 /** A message that a socket has sent: a TCP segment or a datagram. */
 public abstract class Packet extends Message {
     protected Packet(Endpoint from, Endpoint to) {

@@ -1,6 +1,7 @@
 package dev.heddle.harness.delivery;
 
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.schedule.Event;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;

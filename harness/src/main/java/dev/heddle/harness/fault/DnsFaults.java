@@ -1,10 +1,10 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.delivery.NetworkHost.DnsFailure;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.TimedNodeFault.Type;
 import dev.heddle.harness.fault.TimedNodeFault.Victims;
+import dev.heddle.harness.host.NetworkHost.DnsFailure;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.delivery.Impairment;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;

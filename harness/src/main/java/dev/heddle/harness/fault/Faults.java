@@ -1,6 +1,5 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.event.Arrive;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.event.Deliver;
@@ -8,8 +7,13 @@ import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.external.Command;
+import dev.heddle.harness.external.End;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.fault.TimedNodeFault.Type;
 import dev.heddle.harness.fault.TimedNodeFault.Victims;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Vocabulary;
 import dev.heddle.harness.world.World;

@@ -1,9 +1,9 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Impairments;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Packet;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;

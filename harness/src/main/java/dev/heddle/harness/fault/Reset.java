@@ -1,10 +1,10 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.delivery.Channel;
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Network;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.LinkAction;
 import dev.heddle.harness.schedule.Event;

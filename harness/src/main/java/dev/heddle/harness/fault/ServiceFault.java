@@ -1,11 +1,11 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.TimedNodeFault.Type;
 import dev.heddle.harness.fault.TimedNodeFault.Victims;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.replay.NodeAction;

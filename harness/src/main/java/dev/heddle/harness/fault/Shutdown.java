@@ -1,9 +1,9 @@
 package dev.heddle.harness.fault;
 
-import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.NodeProcess;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.host.AppVersion;
+import dev.heddle.harness.host.NodeProcess;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.NodeAction;
 import dev.heddle.harness.schedule.Verb;

@@ -1,5 +1,5 @@
 /**
- * Events from outside the system under test: boots, commands and faults.
+ * The faults that a search can inject.
  *
  * <p>Each fault has one definition, which contains its line in schedules, its effect, its replay and its probability.
  * {@link dev.heddle.harness.fault.Faults} defines the simple faults, and lists all.

@@ -2,7 +2,6 @@ package dev.heddle.harness.replay;
 
 import dev.heddle.harness.delivery.Arrival;
 import dev.heddle.harness.delivery.Channel;
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Task;
@@ -13,6 +12,7 @@ import dev.heddle.harness.event.At;
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;

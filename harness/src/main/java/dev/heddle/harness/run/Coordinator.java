@@ -1,14 +1,14 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Intervention;
+import dev.heddle.harness.external.End;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.fault.End;
-import dev.heddle.harness.fault.Settle;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Leftover;
@@ -17,7 +17,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.FairEndStrategy;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.WorkloadSample;
+import dev.heddle.harness.workload.WorkloadSample;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;

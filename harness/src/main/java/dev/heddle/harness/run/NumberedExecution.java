@@ -18,7 +18,7 @@ import dev.heddle.harness.strategy.WarmUp;
 import dev.heddle.harness.strategy.WithEnd;
 import dev.heddle.harness.strategy.WithPreemptions;
 import dev.heddle.harness.strategy.WithRounds;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import java.time.Duration;
 import java.util.Optional;
 

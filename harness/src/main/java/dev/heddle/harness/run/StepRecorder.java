@@ -1,12 +1,12 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.delivery.History;
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.event.Intervention;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;

@@ -3,7 +3,7 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;

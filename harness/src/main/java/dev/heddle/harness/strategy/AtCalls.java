@@ -1,15 +1,16 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.event.Intervention;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
+import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.HashMap;

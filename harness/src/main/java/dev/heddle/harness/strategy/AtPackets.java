@@ -1,11 +1,11 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Packet;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.NetworkFault;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;

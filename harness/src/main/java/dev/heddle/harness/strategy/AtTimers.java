@@ -1,10 +1,10 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.event.Intervention;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;

@@ -1,6 +1,6 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Form;
 import java.util.ArrayList;

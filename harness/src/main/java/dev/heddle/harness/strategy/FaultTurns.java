@@ -1,8 +1,8 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;

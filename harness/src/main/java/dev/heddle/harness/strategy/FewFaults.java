@@ -1,7 +1,7 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
@@ -13,6 +13,7 @@ import dev.heddle.harness.fault.Shutdown;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
+import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.world.World;
 import java.time.Duration;
 import java.util.ArrayDeque;

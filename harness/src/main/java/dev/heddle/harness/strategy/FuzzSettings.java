@@ -1,6 +1,7 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.workload.Workload;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.event.Intervention;
+import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.fault.ScaleOut;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;

@@ -6,6 +6,7 @@ import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.workload.CommandMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

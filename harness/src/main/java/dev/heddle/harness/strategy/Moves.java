@@ -1,7 +1,6 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.delivery.Arrival;
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.FaultKind;
@@ -9,7 +8,9 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.fault.NetworkFault;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,11 +2,12 @@ package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.order.DeliveryPolicies;
 import dev.heddle.harness.order.DeliveryPolicy;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.world.World;
 import java.util.ArrayDeque;
 import java.util.Deque;

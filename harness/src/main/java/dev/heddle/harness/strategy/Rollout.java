@@ -1,12 +1,12 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.delivery.AppVersion;
-import dev.heddle.harness.delivery.Intervention;
-import dev.heddle.harness.delivery.NodeProcess;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Intervention;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.fault.Move;
-import dev.heddle.harness.fault.Settle;
 import dev.heddle.harness.fault.Shutdown.Upgrade;
+import dev.heddle.harness.host.AppVersion;
+import dev.heddle.harness.host.NodeProcess;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;

@@ -1,13 +1,13 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.fault.Boot;
-import dev.heddle.harness.fault.End;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.external.End;
 import dev.heddle.harness.fault.ScaleOut;
 import dev.heddle.harness.replay.BlockedReason;
 import dev.heddle.harness.replay.Match;

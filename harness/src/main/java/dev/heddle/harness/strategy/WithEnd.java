@@ -1,7 +1,7 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Settle;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
 

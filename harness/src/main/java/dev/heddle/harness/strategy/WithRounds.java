@@ -1,11 +1,12 @@
 package dev.heddle.harness.strategy;
 
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Settle;
+import dev.heddle.harness.event.Intervention;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.fault.Sever;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.World;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.fault.Duplicate;
 import dev.heddle.harness.fault.PartitionFault;
 import dev.heddle.harness.fault.Reset;

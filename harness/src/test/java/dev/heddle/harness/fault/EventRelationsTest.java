@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The relations between events that the minimizer relies on. If you add a fault, add a row to the table. */
 class EventRelationsTest {
@@ -83,15 +85,16 @@ class EventRelationsTest {
         events(ended).forEach(fault -> assertTrue(event(line).ends(fault), fault.line()));
     }
 
-    @Test
-    void theTableHasEveryEventOfThisPackage() throws IOException, URISyntaxException {
+    @ParameterizedTest
+    @ValueSource(classes = {Crash.class, Boot.class})
+    void theTableHasEveryEventOfAPackage(Class<?> member) throws IOException, URISyntaxException {
         Path classes = Path.of(Event.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-                .resolve(Crash.class.getPackageName().replace('.', '/'));
-        Set<String> known =
-                all().stream().map(e -> e.getClass().getName()).collect(Collectors.toCollection(TreeSet::new));
+                .resolve(member.getPackageName().replace('.', '/'));
+        Set<String> known = all().stream().map(Event::getClass).filter(type -> type.getPackage() == member.getPackage())
+                .map(Class::getName).collect(Collectors.toCollection(TreeSet::new));
         try (Stream<Path> files = Files.list(classes)) {
             Set<String> existing = files.map(file -> file.getFileName().toString().replace(".class", ""))
-                    .map(name -> load(Crash.class.getPackageName() + "." + name))
+                    .map(name -> load(member.getPackageName() + "." + name))
                     .filter(type -> type.isRecord() && Event.class.isAssignableFrom(type))
                     .map(Class::getName)
                     .collect(Collectors.toCollection(TreeSet::new));

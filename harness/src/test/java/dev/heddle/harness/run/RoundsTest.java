@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.audit.RoundTrip;
 import dev.heddle.harness.event.At;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.external.Command;
+import dev.heddle.harness.external.End;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.fault.Crash;
-import dev.heddle.harness.fault.End;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fault.Settle;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.DiskError;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.fault.Settle;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.random.Rng;

@@ -2,7 +2,7 @@ package dev.heddle.harness.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.fault.Crash;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Run;
-import dev.heddle.harness.fault.Boot;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.random.Rng;

@@ -3,14 +3,15 @@ package dev.heddle.harness.strategy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.delivery.Intervention;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -14,6 +14,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

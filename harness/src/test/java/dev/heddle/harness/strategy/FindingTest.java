@@ -14,6 +14,8 @@ import dev.heddle.harness.replay.Match;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.workload.CommandMove;
+import dev.heddle.harness.workload.Workload;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;

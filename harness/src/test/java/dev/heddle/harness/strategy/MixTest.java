@@ -8,6 +8,8 @@ import dev.heddle.harness.fault.Drop;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.workload.CommandMove;
+import dev.heddle.harness.workload.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

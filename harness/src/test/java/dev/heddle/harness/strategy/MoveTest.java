@@ -9,6 +9,8 @@ import dev.heddle.harness.fault.Sever;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.workload.CommandMove;
+import dev.heddle.harness.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

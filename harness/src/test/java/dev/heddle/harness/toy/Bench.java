@@ -5,7 +5,7 @@ import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.fault.Drop;
 import dev.heddle.harness.fault.Duplicate;

@@ -8,7 +8,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

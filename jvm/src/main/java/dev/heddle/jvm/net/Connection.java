@@ -1,9 +1,9 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Impairments;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;

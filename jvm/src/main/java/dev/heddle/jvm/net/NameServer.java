@@ -2,9 +2,9 @@ package dev.heddle.jvm.net;
 
 import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
 import dev.heddle.harness.delivery.EnvironmentTimer;
-import dev.heddle.harness.delivery.NetworkHost.DnsFailure;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.TimerKind;
+import dev.heddle.harness.host.NetworkHost.DnsFailure;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.world.Port;

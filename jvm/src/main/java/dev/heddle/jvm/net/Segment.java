@@ -1,10 +1,10 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Impairments.Hit;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Packet;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Impairments;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.world.Port;
 import java.net.BindException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package dev.heddle.minimizer.pass;
 
 import dev.heddle.harness.event.At;
-import dev.heddle.harness.fault.Command;
+import dev.heddle.harness.external.Command;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;

@@ -1,7 +1,7 @@
 package dev.heddle.minimizer.pass;
 
 import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;

@@ -1,7 +1,7 @@
 package dev.heddle.minimizer.pass;
 
 import dev.heddle.harness.event.At;
-import dev.heddle.harness.fault.Settle;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;

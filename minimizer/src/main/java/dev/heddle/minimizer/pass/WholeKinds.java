@@ -1,8 +1,8 @@
 package dev.heddle.minimizer.pass;
 
 import dev.heddle.harness.event.At;
-import dev.heddle.harness.fault.Command;
-import dev.heddle.harness.fault.Settle;
+import dev.heddle.harness.external.Command;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.Candidate;

@@ -4,7 +4,7 @@ import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
 import dev.heddle.debugger.Stop;
-import dev.heddle.harness.fault.Boot;
+import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Event;

@@ -1,10 +1,10 @@
 package dev.heddle.report.page;
 
-import dev.heddle.minimizer.explanation.FirstDifference;
-import dev.heddle.minimizer.explanation.Sentences;
-import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.JsonEvents;
 import dev.heddle.report.SpaceTime;
+import dev.heddle.report.explanation.FirstDifference;
+import dev.heddle.report.explanation.Sentences;
+import dev.heddle.report.explanation.Story;
 import dev.heddle.report.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.heddle.report.browser;
 
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.minimizer.explanation.FirstDifference;
-import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
+import dev.heddle.report.explanation.FirstDifference;
+import dev.heddle.report.explanation.Story;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.minimizer.explanation.Story;
-import dev.heddle.minimizer.explanation.Story.Line;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
+import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Story.Line;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
 import java.io.IOException;

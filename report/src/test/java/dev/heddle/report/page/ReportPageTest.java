@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.minimizer.explanation.Story;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
+import dev.heddle.report.explanation.Story;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;

@@ -4,7 +4,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.TraceFormatter;
-import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.explanation.Story;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.ResolvedTarget;

@@ -3,7 +3,7 @@ package dev.heddle.runner.minimize;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
-import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.explanation.Story;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
 import java.nio.file.Path;

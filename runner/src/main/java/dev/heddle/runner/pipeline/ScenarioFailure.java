@@ -7,7 +7,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.explanation.Story;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
 import dev.heddle.runner.minimize.Minimization;

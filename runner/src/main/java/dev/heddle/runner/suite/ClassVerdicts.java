@@ -8,7 +8,7 @@ import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.minimizer.explanation.Sentences;
+import dev.heddle.report.explanation.Sentences;
 import dev.heddle.runner.pipeline.Pipeline;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.verdict.TestVerdict;

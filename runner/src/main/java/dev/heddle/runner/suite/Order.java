@@ -2,7 +2,7 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.event.At;
-import dev.heddle.harness.fault.End;
+import dev.heddle.harness.external.End;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;

@@ -8,7 +8,7 @@ import dev.heddle.harness.invariant.Remark.Topic;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import dev.heddle.api.RandomSource;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.ObjectText;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import dev.heddle.system.codec.Addresses;
 import dev.heddle.system.codec.CommandText;
 import java.util.ArrayList;

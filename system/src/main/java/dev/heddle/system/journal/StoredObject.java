@@ -1,6 +1,6 @@
 package dev.heddle.system.journal;
 
-import dev.heddle.harness.delivery.AppVersion;
+import dev.heddle.harness.host.AppVersion;
 
 /** An object outside of its process. */
 public sealed interface StoredObject {

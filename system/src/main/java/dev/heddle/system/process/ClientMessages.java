@@ -1,9 +1,9 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.Client;
-import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.host.AppVersion;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.codec.Translation;

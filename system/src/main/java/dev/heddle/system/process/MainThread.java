@@ -2,12 +2,12 @@ package dev.heddle.system.process;
 
 import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.ProcessSpec;
-import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.host.AppVersion;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Remark;

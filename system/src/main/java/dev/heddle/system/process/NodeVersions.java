@@ -1,6 +1,6 @@
 package dev.heddle.system.process;
 
-import dev.heddle.harness.delivery.AppVersion;
+import dev.heddle.harness.host.AppVersion;
 
 /**
  * The class paths of one node.

@@ -1,9 +1,9 @@
 package dev.heddle.system.process;
 
-import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
-import dev.heddle.harness.delivery.NodeProcess;
+import dev.heddle.harness.host.AppVersion;
+import dev.heddle.harness.host.NodeProcess;
 import dev.heddle.harness.world.Readiness;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;

@@ -1,7 +1,7 @@
 package dev.heddle.system.process;
 
-import dev.heddle.harness.delivery.AppVersion;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.host.AppVersion;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.Port;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.system.command.ClientCommands;
 import dev.heddle.system.command.KeptAnswer;

@@ -9,7 +9,7 @@ import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Form;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import dev.heddle.invariants.FairEndMonitor;
 import dev.heddle.system.command.SessionCalls;
 import dev.heddle.system.definition.Definition;

@@ -9,7 +9,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.TraceFormatter;
-import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.explanation.Story;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;

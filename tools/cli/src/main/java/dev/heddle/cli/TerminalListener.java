@@ -1,6 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.explanation.Story;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.StatusDisplay;
 import java.util.List;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Lines are short, and type names are unique. */
 class SizeTest {
     private static final int MAX_COLUMNS = 120;
-    private static final int MAX_CLASSES = 35;
+    private static final int MAX_CLASSES = 30;
 
     @Test
     void noLineIsLongerThan120Characters() {
@@ -31,11 +31,10 @@ class SizeTest {
     }
 
     @Test
-    void noPackageHasMoreThan35Classes() {
+    void noPackageHasMoreThan30Classes() {
         Map<Path, Long> sizes = SourceTree.sources().stream()
                 .map(SourceTree.root()::relativize)
-                // The Raft is a program under test, in the style of its own authors.
-                .filter(file -> file.toString().contains("main") && !file.startsWith("raft-target"))
+                .filter(file -> file.toString().contains("main"))
                 .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
         sizes.values().removeIf(classes -> classes <= MAX_CLASSES);
         assertEquals(Map.of(), sizes, "divide them by subject");

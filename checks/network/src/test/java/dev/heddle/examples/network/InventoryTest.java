@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.coverage.NetworkBehavior;
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.NetworkFault;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;

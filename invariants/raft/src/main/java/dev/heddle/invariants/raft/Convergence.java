@@ -6,7 +6,7 @@ import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.strategy.Workload;
+import dev.heddle.harness.workload.Workload;
 import dev.heddle.invariants.LivenessMonitor;
 import java.time.Duration;
 import java.util.BitSet;

@@ -1,7 +1,7 @@
 package dev.heddle.api.http;
 
-import dev.heddle.harness.delivery.Impairment;
 import dev.heddle.harness.delivery.Impairments.Hit;
+import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;

@@ -4,7 +4,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.minimizer.explanation.Story;
+import dev.heddle.report.explanation.Story;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.process.ExitCode;

@@ -1,0 +1,93 @@
+package dev.heddle.harness.host;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The things that a network or a peer can do to the packets from one node to another. Each is a line of a schedule,
+ * such as {@code split-write n1 -> n2 7 bytes}.
+ */
+public enum Impairment {
+    SPLIT_WRITE(Unit.BYTES, "the next write from %s to %s arrives in two pieces, of which the first has %s"),
+    JOIN_WRITES(Unit.NONE, "the next write from %s to %s waits for later ones, and arrives together with them"),
+    CHUNK_RESPONSE(Unit.NONE, "the response to the next request from %s to %s comes in chunks"),
+    LOSE_DATAGRAM(Unit.NONE, "the next datagram from %s to %s is lost"),
+
+    TRICKLE(Unit.MILLIS, "the next write from %s to %s arrives in small pieces over %s"),
+    TRICKLE_REPLY(Unit.MILLIS, "the next reply from %s to %s arrives in small pieces over %s"),
+    CUT_OFF(Unit.BYTES, "the next write from %s to %s is cut off by a reset after %s"),
+    CUT_OFF_REPLY(Unit.BYTES, "the next reply from %s to %s is cut off by a close after %s"),
+    CLOSE_ON_REUSE(Unit.NONE, "when %s next reuses a kept-alive connection, %s has just closed it"),
+    DISCONNECT(Unit.NONE, "all connections from %s to %s are reset"),
+
+    HANG(Unit.MILLIS, "requests from %s to %s are accepted but never read, for %s"),
+    STALL_REPLY(Unit.BYTES, "the next reply from %s to %s stops for good after %s"),
+
+    LOSE_CONNECT(Unit.NONE, "the next attempt of %s to connect to %s is never answered"),
+    LOSE_CLOSE(Unit.NONE, "the next close or reset from %s to %s is lost, so the connection stays half open"),
+    BLACK_HOLE(Unit.NONE, "the connection of the next write from %s to %s loses all packets for good"),
+    FORGET_IDLE(Unit.NONE, "a middlebox forgets the idle connections from %s to %s, and drops their packets"),
+
+    ERROR_BEFORE(Unit.STATUS, "the next request from %s to %s has no effect, and gets the status %s"),
+    ERROR_AFTER(Unit.STATUS, "the next request from %s to %s takes effect, but gets the status %s");
+
+    /** The meaning of the number that goes with an impairment. */
+    public enum Unit {
+        NONE, BYTES, MILLIS, STATUS
+    }
+
+    private final Unit unit;
+    private final String words;
+
+    Impairment(Unit unit, String words) {
+        this.unit = unit;
+        this.words = words;
+    }
+
+    /** Returns the name in schedules and weights, such as {@code split-write}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public Unit unit() {
+        return unit;
+    }
+
+    /** Returns a sentence without a full stop. */
+    public String words(String from, String to, String amount) {
+        return words.formatted(from, to, amount);
+    }
+
+    /** Returns true if every correct program survives this, so that it is not a fault. */
+    public boolean isOrdinary() {
+        return this == SPLIT_WRITE || this == JOIN_WRITES || this == CHUNK_RESPONSE || this == LOSE_DATAGRAM;
+    }
+
+    /**
+     * Returns the impairments with these ids, for the sockets of existing tests.
+     *
+     * @throws IllegalArgumentException if an id is unknown, or needs a service
+     */
+    public static List<Impairment> ofTests(List<String> ids) {
+        List<Impairment> known = Stream.of(values()).filter(Impairment::canHitTests).toList();
+        return ids.stream().map(id -> known.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow(
+                () -> new IllegalArgumentException("network has '" + id + "' (known events: "
+                        + String.join(", ", known.stream().map(Impairment::id).toList()) + ")")))
+                .toList();
+    }
+
+    private boolean canHitTests() {
+        return switch (this) {
+            case SPLIT_WRITE, JOIN_WRITES, LOSE_DATAGRAM, TRICKLE, CUT_OFF, HANG, STALL_REPLY, LOSE_CONNECT, LOSE_CLOSE,
+                    BLACK_HOLE ->
+                true;
+            default -> false;
+        };
+    }
+
+    /** Returns true if this hits open connections at once, and false if it waits for a packet. */
+    public boolean isImmediate() {
+        return this == DISCONNECT || this == FORGET_IDLE;
+    }
+}

@@ -1,0 +1,135 @@
+package dev.heddle.harness.host;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A node as a host of the network: the changes of its address, and the state of its name server. */
+public final class NetworkHost {
+    /** The ways in which a name server fails. */
+    public enum DnsFailure {
+        FAILS, SLOW, STALE, TIMEOUT
+    }
+
+    /** The times at which the host got a new address. */
+    private final List<Long> moveNanos = new ArrayList<>();
+    private boolean willMove;
+    private DnsFailure dnsFailure;
+    private long dnsNanos;
+    /** The virtual time of the first lookup that has met the failure, or -1. */
+    private long dnsSinceNanos;
+    private boolean process;
+    private boolean lookedUp;
+    private boolean lostContact;
+    private boolean madeContact;
+    private long connects;
+    private long peerContacts;
+
+    public void wipe() {
+        moveNanos.clear();
+        willMove = false;
+        dnsFailure = null;
+        lookedUp = false;
+    }
+
+    /** Called when the node starts. */
+    public void started(long nowNanos) {
+        if (willMove) {
+            moveNanos.add(nowNanos);
+        }
+        willMove = false;
+        lostContact = false;
+        madeContact = false;
+    }
+
+    /** Records that the node runs a process, in all executions. Actors of a shared system have no address. */
+    public void markAsProcess() {
+        process = true;
+    }
+
+    public boolean isProcess() {
+        return process;
+    }
+
+    /** Gives the host a new address at its next start. */
+    public void moveAtNextStart() {
+        willMove = true;
+    }
+
+    public boolean willMove() {
+        return willMove;
+    }
+
+    /** Returns the number of times that the host has got a new address. */
+    public int moves() {
+        return moveNanos.size();
+    }
+
+    /** Returns the value that {@link #moves} had at a virtual time. */
+    public int movesAt(long nanos) {
+        return (int) moveNanos.stream().filter(moved -> moved <= nanos).count();
+    }
+
+    /**
+     * Breaks the name server for some time. That time begins with the host's next lookup, because lookups are so rare
+     * that a failure at an independent time would seldom meet one.
+     */
+    public void breakDns(DnsFailure failure, long nanos) {
+        dnsFailure = failure;
+        dnsNanos = nanos;
+        dnsSinceNanos = -1;
+    }
+
+    public void repairDns() {
+        dnsFailure = null;
+    }
+
+    /** Records that the host asks its name server. Returns the failure of that lookup, or null. */
+    public DnsFailure looksUp(long nowNanos) {
+        lookedUp = true;
+        madeContact = true;
+        dnsSinceNanos = dnsSinceNanos < 0 ? nowNanos : dnsSinceNanos;
+        DnsFailure failure = nowNanos - dnsSinceNanos < dnsNanos ? dnsFailure : null;
+        lostContact |= failure != null;
+        return failure;
+    }
+
+    /** Returns the virtual time at which the last failure of DNS that a lookup has met ends, or 0. */
+    public long dnsFailsUntilNanos() {
+        return dnsFailure == null || dnsSinceNanos < 0 ? 0 : dnsSinceNanos + dnsNanos;
+    }
+
+    public boolean hasLookedUp() {
+        return lookedUp;
+    }
+
+    /** Records that the host opens or accepts a connection. */
+    public void makeContact() {
+        madeContact = true;
+        connects++;
+    }
+
+    /** Returns a counter that grows each time that the host {@linkplain #makeContact makes contact}. */
+    public long connects() {
+        return connects;
+    }
+
+    /** Records that a peer has accepted a connection or sent bytes, or that the host has sent a datagram to a node. */
+    public void reachPeer() {
+        peerContacts++;
+    }
+
+    /** Returns a counter that grows each time that the host {@linkplain #reachPeer reaches a peer}. */
+    public long peerContacts() {
+        return peerContacts;
+    }
+
+    /** Records that a fault has broken or stalled one of the host's connections. */
+    public void loseContact() {
+        lostContact = true;
+    }
+
+    /** Returns true if a fault has disturbed a connection or a lookup since the node's last start. */
+    public boolean hasLostContact() {
+        return lostContact && madeContact;
+    }
+}

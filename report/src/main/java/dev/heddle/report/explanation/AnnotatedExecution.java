@@ -1,0 +1,333 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.event.TaskKind;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.external.Command;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.ReadValue;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.ExecutionRecorder;
+import dev.heddle.harness.run.NodeChange;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.world.World;
+import dev.heddle.minimizer.EventShape;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The record of an execution with the {@linkplain Note notes} on its steps. Steps are identified by their index. */
+final class AnnotatedExecution implements StepListener {
+    /** Later steps are not recorded, because their notes would not fit into memory. */
+    static final int MAX_STEPS = 300_000;
+    /** The id in the note that says that a node runs again as a new process. */
+    static final String PROCESS = "<process>";
+
+    private static final int ROUTINE = 4;
+
+    private final ExecutionRecorder recorder = new ExecutionRecorder();
+    private final Monitor monitor;
+    private final List<List<Note>> notes = new ArrayList<>();
+    private final List<StepId> ids = new ArrayList<>();
+    private final Map<ReadValue, String> readings = new HashMap<>();
+    /** The {@linkplain ReadValue#key keys} of the values that the property reads, by the ids in their notes. */
+    private final Map<String, String> keys = new HashMap<>();
+    private final Map<Event, Creation> origins = new HashMap<>();
+    /** The steps of the commands that have no answer so far, by their operations. */
+    private final Map<Integer, Integer> unanswered = new TreeMap<>();
+    /** The steps of the deeds so far. A message to an actor that has not started is created long after its send. */
+    private final Map<Clause, Integer> actions = new HashMap<>();
+    private final BitSet ofServers = new BitSet();
+    private final BitSet ofClients = new BitSet();
+    private final BitSet ofServices = new BitSet();
+    private final BitSet toServices = new BitSet();
+    private int clientEvents;
+    private ExecutionRecord record;
+
+    /**
+     * The creation of a message, timer or task.
+     *
+     * @param delayNanos the delay of a timer, or else 0
+     */
+    record Creation(int step, Note.Site site, long delayNanos, Pending created) {
+        static final Creation NONE = new Creation(-1, Note.Site.NONE, 0, null);
+
+        boolean periodic() {
+            return created instanceof Timer timer && timer.isPeriodic();
+        }
+
+        /** Returns true for an exchange with a journal or a service that has no node. */
+        boolean external() {
+            return created instanceof Task task && task.isServiceExchange() && !task.isInternal();
+        }
+
+        boolean protocol() {
+            return created != null && created.isProtocol();
+        }
+    }
+
+    /** @param monitor a monitor of the violated property that is used for nothing else */
+    AnnotatedExecution(Monitor monitor) {
+        this.monitor = monitor;
+    }
+
+    @Override
+    public boolean recordsLog() {
+        return true;
+    }
+
+    @Override
+    public void begins(World world) {
+        world.log().notes().begin(true, "");
+    }
+
+    @Override
+    public void stepped(Action action, World world) {
+        if (size() == MAX_STEPS) {
+            world.log().notes().begin(false, "");
+            return;
+        }
+        recorder.stepped(action, world);
+        List<Note> own = new ArrayList<>(world.log().notes().take());
+        own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world));
+        Node acting = world.acted() < 0 ? null : world.nodes().get(world.acted());
+        ofServices.set(size(), acting != null && acting.isService());
+        ofClients.set(size(), acting != null && acting.isClient());
+        if (acting != null
+                && (acting.isBlackBox() || action instanceof Pending step && step.receiver().isInBlackBox())) {
+            ofServers.set(size());
+            own.removeIf(note -> note.kind() != Kind.LOSS);
+        }
+        own.stream().filter(note -> note.kind() == Kind.ACTION).forEach(note -> actions.put(note.clause(), size()));
+        if (world.acted() >= 0) {
+            own.addAll(0, changes(recorder.last().node(), world, own));
+        }
+        while (clientEvents < world.clients().size()) {
+            ClientEvent event = world.clients().get(clientEvents++);
+            unanswered.compute(event.operation(), (key, old) -> event instanceof ClientEvent.Invoked ? size() : null);
+        }
+        if (world.cluster().failure() != null) {
+            Stream.of(world.cluster().failure().cause().getStackTrace())
+                    .takeWhile(frame -> !frame.getClassName().equals(World.class.getName()))
+                    .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getLineNumber() > 0)
+                    .limit(1).forEach(frame -> own.add(new Note(Kind.THROW, Clause.NONE, "",
+                            new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(), ""))));
+        }
+        ids.add(action instanceof Pending pending ? pending.id() : null);
+        notes.add(own);
+    }
+
+    private void addOrigin(Note creation, World world) {
+        Pending created = world.history().created().get(Integer.parseInt(creation.about()));
+        if (created.isInternal() && (created.isServiceExchange() || created.receiver().node().isService())) {
+            toServices.set(size());
+        }
+        Integer sent = actions.remove(Clause.send(created.text(), Sentences.name(created.receiver().name())));
+        origins.put(created.toEvent(),
+                new Creation(sent == null ? size() : sent, creation.site(), creation.nanos(), created));
+    }
+
+    /** Returns the changes of a node's fields, and of the values that the property reads. */
+    private List<Note> changes(NodeChange node, World world, List<Note> others) {
+        NodeView view = world.cluster().view(world.acted());
+        List<Note> changes = new ArrayList<>();
+        if (view != null && node.before() != null && node.before().up() && !node.before().shown()
+                && !node.before().fields().isEmpty()) {
+            // A process shows its state some steps after its start. It has not itself undone the former state.
+            changes.add(new Note(Kind.CHANGE, Clause.of("runs again as a new process"), PROCESS, Note.Site.NONE));
+        } else if (view != null && node.before() != null) {
+            node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
+        }
+        monitor.readings(world.cluster()).forEach((read, value) -> {
+            String before = readings.put(read, value);
+            // A property stops reading while a node is down, so it may see the change of another node late.
+            Node holder = world.node(read.node());
+            boolean own = holder == null
+                    || holder.index() == world.acted() && !node.after().fields().containsKey(read.key());
+            if (own && before != null && !before.equals(value)
+                    && node.fields().stream().noneMatch(field -> String.valueOf(field.after()).contains(value))) {
+                Note change = ChangeWords.note(read, before, value, others);
+                keys.put(change.about(), read.key());
+                changes.add(change);
+            }
+        });
+        changes.removeIf(change -> change.clause().isEmpty());
+        return changes;
+    }
+
+    /** Returns the plain record. The execution must have ended. */
+    ExecutionRecord record() {
+        record = record == null ? recorder.record() : record;
+        return record;
+    }
+
+    int size() {
+        return notes.size();
+    }
+
+    StepRecord step(int step) {
+        return record().steps().get(step);
+    }
+
+    Event event(int step) {
+        return step(step).event();
+    }
+
+    /** Returns the last step with an event, or -1. */
+    int indexOf(Event event) {
+        return IntStream.range(0, size()).filter(step -> event(step).equals(event) || step(step).scheduled()
+                .equals(event)).max().orElse(-1);
+    }
+
+    List<Note> notes(int step) {
+        return notes.get(step);
+    }
+
+    Note.Site placeOfThrow(int step) {
+        return notes(step).stream().filter(note -> note.kind() == Kind.THROW).map(Note::site).findFirst()
+                .orElse(Note.Site.NONE);
+    }
+
+    boolean has(int step, Kind kind) {
+        return notes(step).stream().anyMatch(note -> note.kind() == kind);
+    }
+
+    /** Returns the name of a step in the fixed order of tests, or null. */
+    StepId id(int step) {
+        return ids.get(step);
+    }
+
+    Creation origin(Event event) {
+        return origins.getOrDefault(EventShape.handover(event), Creation.NONE);
+    }
+
+    /** Returns true for a periodic timer, and for a message or timer that occurs again and again. */
+    boolean isRoutine(Event event) {
+        Event again = null;
+        if (event.delivery() instanceof Deliver deliver) {
+            Event.Envelope message = deliver.message();
+            again = new Deliver(new Event.Envelope(message.from(), message.to(), message.text(), ROUTINE));
+        } else if (event.delivery() instanceof Fire fire) {
+            again = new Fire(fire.owner(), fire.timer(), ROUTINE);
+        }
+        return origin(event).periodic() || origins.containsKey(again);
+    }
+
+    /** Returns the step that created the message, timer or task of a step, or -1. */
+    int cause(int step) {
+        return origin(event(step)).step();
+    }
+
+    /** Returns the actor, thread, node or client of a step, as schedules name it, or an empty text. */
+    String owner(int step) {
+        Handover handover = EventShape.handover(event(step));
+        if (handover != null && step(step).node() != null) {
+            // A message from another node is addressed to the node.
+            return notes(step).stream().filter(note -> note.kind() == Kind.ACTOR && handover instanceof Deliver)
+                    .map(Note::about).findFirst().orElse(handover.owner());
+        }
+        if (event(step) instanceof Command command) {
+            return command.client();
+        }
+        // A start or a crash may also run the watchers on other nodes.
+        List<String> named = event(step).nodes();
+        return step(step).node() == null ? "" : named.size() == 1 ? named.get(0) : step(step).nodeName();
+    }
+
+    /** Returns the first step of the pool's task that a step begins, or continues after a preemption. Otherwise -1. */
+    int task(int step) {
+        int first = step;
+        while (event(first) instanceof Run run && run.resumesAt() != null && cause(first) >= 0) {
+            first = cause(first);
+        }
+        return event(first) instanceof Run run && run.kind() == TaskKind.FUTURE ? first : -1;
+    }
+
+    /** Returns the words for a pool's task, with a number if its actor has several. */
+    String nameOfTask(Run task) {
+        return origins.containsKey(new Run(task.owner(), task.task(), 2)) ? "task " + task.occurrence() : "a task";
+    }
+
+    /** Returns the words before the name of a step's actor: those for its task, if it is one. */
+    String prefix(int step) {
+        return task(step) < 0 ? "" : nameOfTask((Run) event(task(step))) + " of ";
+    }
+
+    /** Returns true for a step of a server. Only its effects on clients and on the property are told. */
+    boolean isOfServer(int step) {
+        return ofServers.get(step);
+    }
+
+    /** Returns true for a step on the machine of a client that is code. */
+    boolean isOfClient(int step) {
+        return ofClients.get(step);
+    }
+
+    /** Returns true if a step calls a service or gets its reply. The service's own step tells what the call does. */
+    boolean callsService(int step) {
+        Pending waking = cause(step) < 0 ? null : origin(event(cause(step))).created();
+        return toServices.get(step) || waking != null && waking.isInternal() && waking.isServiceExchange();
+    }
+
+    /** Returns the node of a step or, for a step of a service, the node whose request has caused it. */
+    String caller(int step) {
+        int request = step;
+        while (ofServices.get(request) && cause(request) >= 0) {
+            request = cause(request);
+        }
+        return step(request).nodeName();
+    }
+
+    /** Returns true for a command or a fault. */
+    boolean isIntervention(int step) {
+        Event event = event(step);
+        return event instanceof Event.External && !event.last()
+                && !(event instanceof Boot || event instanceof Preempt || event instanceof Postpone);
+    }
+
+    /** Returns the step of the command that a violation is about if it has no answer, and otherwise -1. */
+    int unanswered(Violation violation) {
+        int step = unanswered.getOrDefault(violation.evidence().operation(), -1);
+        return step >= 0 && event(step) instanceof Command ? step : -1;
+    }
+
+    /** Returns the field, topic or other name by which a violation would refer to the value of a change. */
+    String key(Note change) {
+        return keys.getOrDefault(change.about(), change.about());
+    }
+
+    /** Returns the step in which a violation occurred. A test goes on after its failure, to clean up. */
+    int end(Violation violation) {
+        return IntStream.range(0, size()).filter(step -> notes(step).stream().anyMatch(note -> fails(note, violation)))
+                .max().orElse(size() - 1);
+    }
+
+    static boolean fails(Note note, Violation violation) {
+        return note.kind() == Kind.FAILURE && note.value().equals(violation.kind());
+    }
+}

@@ -1,0 +1,97 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.ReadValue;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.run.NodeChange.FieldChange;
+import dev.heddle.harness.schedule.Excerpt;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Describes the change of a value. Of a collection, it names only the elements that differ. */
+final class ChangeWords {
+    private ChangeWords() {}
+
+    /**
+     * Describes the change of a node's field.
+     *
+     * @param others the other notes of the step, which show the line that has made the change
+     */
+    static Note note(FieldChange change, NodeView view, List<Note> others) {
+        Difference difference = Difference.of(change);
+        Clause own = view.describeChange(change.field(), difference.removed, difference.added);
+        return new Note(Kind.CHANGE, own == null ? clause(Clause.value(change.field()), change) : own, change.field(),
+                site(change.field(), others));
+    }
+
+    /** Describes the change of a value that a property reads. */
+    static Note note(ReadValue read, String before, String after, List<Note> others) {
+        return new Note(Kind.CHANGE, clause(read.label(), new FieldChange(read.key(), before, after)),
+                read.name().words(), site(read.key(), others));
+    }
+
+    /** The elements that a list has lost and gained, or the former and the new value. */
+    private record Difference(List<String> removed, List<String> added) {
+        static Difference of(FieldChange change) {
+            List<String> removed = elements(change.before());
+            List<String> added = elements(change.after());
+            added.removeIf(removed::remove);
+            return new Difference(removed, added);
+        }
+    }
+
+    private static Note.Site site(String field, List<Note> others) {
+        return others.stream().filter(note -> note.kind() == Kind.WRITE && note.about().contains("." + field + "#"))
+                .map(Note::site).findFirst().orElse(Note.Site.NONE);
+    }
+
+    private static Clause clause(Clause name, FieldChange change) {
+        if (!change.replaced()) {
+            return change.after() == null ? Clause.NONE
+                    : Clause.of("sets %s to %s", name, Excerpt.ofValue(change.after()));
+        } else if (!isCollection(change.before()) || !isCollection(change.after())) {
+            return Clause.of(Clause.Type.CHANGE, "changes %s", replacement(name, change.before(), change.after()));
+        }
+        Difference difference = Difference.of(change);
+        String lost = Excerpt.ofValue(String.join(", ", difference.removed));
+        String gained = Excerpt.ofValue(String.join(", ", difference.added));
+        if (difference.added.isEmpty()) {
+            return difference.removed.isEmpty() ? Clause.of("reorders %s", name)
+                    : Clause.of("removes %s from %s", lost, name);
+        }
+        return difference.removed.isEmpty() ? Clause.of("adds %s to %s", gained, name)
+                : Clause.of("replaces %s by %s in %s", lost, gained, name);
+    }
+
+    private static Clause replacement(Clause name, String before, String after) {
+        if (!Excerpt.ofValue(after).equals(after)) {
+            return Clause.of("%s to %s", name, Excerpt.contrasted(after, before));
+        }
+        return before.isEmpty() ? Clause.of("%s to %s", name, after)
+                : Clause.of("%s from %s to %s", name, Excerpt.ofValue(before), after);
+    }
+
+    private static boolean isCollection(String text) {
+        return text.startsWith("[") && text.endsWith("]") || text.startsWith("{") && text.endsWith("}");
+    }
+
+    private static List<String> elements(String text) {
+        if (text == null || !isCollection(text)) {
+            return new ArrayList<>(Stream.ofNullable(text).toList());
+        }
+        List<String> elements = new ArrayList<>();
+        int start = 1;
+        int depth = 0;
+        for (int i = 1; text.length() > 2 && i < text.length(); i++) {
+            if (i == text.length() - 1 || depth == 0 && text.charAt(i) == ',') {
+                elements.add(text.substring(start, i).strip());
+                start = i + 1;
+            }
+            depth += "[({".indexOf(text.charAt(i)) >= 0 ? 1 : "])}".indexOf(text.charAt(i)) >= 0 ? -1 : 0;
+        }
+        return elements;
+    }
+}

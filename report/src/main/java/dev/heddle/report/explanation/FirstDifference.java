@@ -1,0 +1,104 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.run.NodeChange;
+import dev.heddle.harness.run.StepRecord;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The first step that differs between runs of a schedule with and without a seeded bug.
+ *
+ * @param event the number of the event, from 1
+ * @param defect the name of the bug
+ * @param with the effects of the step, in words
+ * @param without its effects without the bug, in words
+ * @param right the fields of the step's node in the execution without the bug
+ */
+public record FirstDifference(
+        int event, String defect, String with, String without, Map<String, String> right) {
+    public FirstDifference {
+        right = Collections.unmodifiableMap(new LinkedHashMap<>(right));
+    }
+
+    /** Returns the first step whose deeds differ without the bugs, or null if the two differ in another way first. */
+    static FirstDifference between(Sentences wrong, Sentences right, String bugs) {
+        List<Integer> own = compared(wrong);
+        List<Integer> others = compared(right);
+        Set<String> ignored = differentFromTheStart(wrong.execution(), right.execution());
+        // If the bug is an upgrade, the execution without it has no versions.
+        ignored.add(Note.VERSION);
+        for (int i = 0; i < Math.min(own.size(), others.size()); i++) {
+            Sentences.Sentence with = wrong.of(own.get(i));
+            Sentences.Sentence without = right.of(others.get(i));
+            StepRecord step = right.execution().step(others.get(i));
+            if (!wrong.execution().event(own.get(i)).equals(step.event())) {
+                return null;
+            }
+            List<Clause> sent = sends(wrong.execution(), own.get(i));
+            List<Clause> due = sends(right.execution(), others.get(i));
+            boolean alike = clauses(effects(with, ignored)).equals(clauses(effects(without, ignored)));
+            if (!alike || !sent.equals(due)) {
+                return new FirstDifference(own.get(i) + 1, bugs,
+                        words(alike ? sent.stream().map(Clause::words) : shown(with)),
+                        words(alike ? due.stream().map(Clause::words) : shown(without)),
+                        step.node() == null ? Map.of() : step.node().after().visibleFields());
+            }
+        }
+        return null;
+    }
+
+    /** Returns the steps to compare. Leaves out the starts, whose differences say nothing about the bug. */
+    private static List<Integer> compared(Sentences sentences) {
+        return IntStream.range(0, sentences.execution().size())
+                .filter(step -> sentences.of(step).weight() == Sentences.OWN).boxed().toList();
+    }
+
+    /** Returns the fields that the two programs already show differently at their start. */
+    private static Set<String> differentFromTheStart(AnnotatedExecution one, AnnotatedExecution other) {
+        return IntStream.range(0, Math.min(one.size(), other.size()))
+                .filter(step -> one.event(step) instanceof Boot && other.event(step) instanceof Boot).boxed()
+                .flatMap(step -> NodeChange.between(
+                        one.step(step).node().after().fields(), other.step(step).node().after().fields()).stream())
+                .map(NodeChange.FieldChange::field).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** Returns the application's messages of a step with all their contents. */
+    private static List<Clause> sends(AnnotatedExecution execution, int step) {
+        return execution.step(step).output().sent().stream().filter(sent -> sent instanceof Deliver
+                && !execution.origin(sent).created().isInternal() && !execution.origin(sent).protocol())
+                .map(sent -> Clause.send(((Deliver) sent).message().text(), sent.owner())).toList();
+    }
+
+    private static List<Note> effects(Sentences.Sentence sentence, Set<String> ignored) {
+        return sentence.deeds().stream()
+                .filter(deed -> deed.kind().compareTo(Note.Kind.ACTION) <= 0 && !ignored.contains(deed.about()))
+                .toList();
+    }
+
+    private static Stream<String> shown(Sentences.Sentence sentence) {
+        return Sentences.kept(effects(sentence, Set.of())).stream().map(Sentences::words);
+    }
+
+    private static List<Clause> clauses(List<Note> notes) {
+        return notes.stream().map(Note::clause).toList();
+    }
+
+    private static String words(Stream<String> effects) {
+        return effects.reduce((some, next) -> some + ", " + next).map(Sentences::plain).orElse("has no such effect");
+    }
+
+    String words() {
+        return "It first goes wrong at step " + event + ". Without " + defect + ", that step " + without + ".";
+    }
+}

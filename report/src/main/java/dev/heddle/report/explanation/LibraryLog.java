@@ -1,0 +1,34 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.schedule.Excerpt;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The rules for lines that the application and its libraries have logged. */
+final class LibraryLog {
+    private static final int MAX_LENGTH = 240;
+    private static final Set<String> VERBOSE_LEVELS = Set.of("DEBUG", "TRACE", LogLine.STACK);
+    private static final Pattern KAFKA_CLIENT = Pattern.compile("\\[(Consumer|Producer) ");
+
+    private LibraryLog() {}
+
+    /** Returns true for a line that explains nothing, or only repeats what other notes say. */
+    static boolean isNoise(Note line) {
+        return VERBOSE_LEVELS.contains(line.about()) || line.site().callee().equals("poll")
+                || line.about().equals("INFO") && KAFKA_CLIENT.matcher(line.value()).lookingAt()
+                || line.value().startsWith("No default snapshot store");
+    }
+
+    static boolean isWarning(Note line) {
+        return line.about().matches("WARN|ERROR");
+    }
+
+    /** Returns the first clauses of a line. A stack trace is left out, as its lines depend on the JDK. */
+    static String excerpt(Note line) {
+        String message = line.value().replaceFirst("(?s)\\R(\\V*\\R)?\\tat .*", "");
+        String plain = Sentences.plain(message).replaceFirst("^Cluster Node \\[\\S+\\] - ", "");
+        return Excerpt.of(plain.split("(?<=.{60})\\. |(?<=.{70}), (?=all |full )|\\.$", 2)[0], MAX_LENGTH);
+    }
+}

@@ -1,0 +1,173 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Tells the story of a violation, for scenarios, clusters and tests alike.
+ *
+ * <p>It records the execution with notes, looks for the {@linkplain NearestPass nearest passing execution}, chooses the
+ * {@linkplain Relevance relevant} steps, and tests the timeouts among them. Each claim about another execution comes
+ * from a replay.
+ */
+public final class Narrator {
+    private static final int MAX_SETTINGS = 4;
+    private static final int MAX_STACKS = 3;
+    /** The longest setting that is tested. Prolonging a longer one would make the replay slow. */
+    private static final long MAX_SETTING_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    private final Replays replays;
+    private final Schedule schedule;
+    private final Outcome.Violated end;
+    private final AnnotatedExecution execution;
+    private final Sentences failing;
+
+    private Narrator(Replays replays, Schedule schedule, Outcome.Violated end, AnnotatedExecution execution) {
+        this.replays = replays;
+        this.schedule = schedule;
+        this.end = end;
+        this.execution = execution;
+        failing = new Sentences(execution, end.violation());
+    }
+
+    /**
+     * Explains the violation of a schedule. That takes up to about a hundred replays. If it fails, the story says
+     * so, because a find is worth more than its explanation.
+     *
+     * @param withoutBugs replays the target without its seeded bugs; null if it has none
+     */
+    public static Story tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation) {
+        try {
+            AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
+            Outcome outcome = replays.run(schedule, execution);
+            if (execution.size() == AnnotatedExecution.MAX_STEPS) {
+                return Story.untold(violation, "the execution has over " + Quantity.of(execution.size(), "step"));
+            }
+            return outcome instanceof Outcome.Violated end && end.violation().sameShape(violation)
+                    ? new Narrator(replays, schedule, end, execution).story(withoutBugs)
+                    : Story.untold(violation, "the violation does not occur while the steps are recorded");
+        } catch (CancellationException cutShort) {
+            return Story.untold(violation, Objects.toString(cutShort.getMessage(), "the time for it is up"));
+        } catch (RuntimeException | VirtualMachineError failed) {
+            return Story.untold(violation, "explaining has failed with " + failed);
+        }
+    }
+
+    /** Returns null if there is no such step, or if the schedule cannot run without the bugs. */
+    private FirstDifference difference(Replays withoutBugs) {
+        try {
+            return withoutBugs == null ? null : FirstDifference.between(failing,
+                    reruns(withoutBugs).describe(schedule.events()), String.join(", ", schedule.header().bugs()));
+        } catch (HookError | CancellationException unfit) {
+            return null;
+        }
+    }
+
+    private Reruns reruns(Replays of) {
+        return new Reruns(of, schedule.header(), end.violation());
+    }
+
+    private Story story(Replays withoutBugs) {
+        Violation violation = end.violation();
+        Reruns variants = reruns(replays);
+        Optional<NearestPass.Found> pass = new NearestPass(variants, schedule.events(), failing, violation).find();
+        FirstDifference difference = difference(withoutBugs);
+        Relevance relevance = new Relevance(failing, execution.end(violation));
+        relevance.require(end.liveness() ? -1 : execution.end(violation));
+        relevance.require(difference == null ? -1 : difference.event() - 1);
+        pass.ifPresent(found -> found.decisive().forEach(relevance::require));
+        List<String> ending = new ArrayList<>(stacks());
+        if (end.liveness() && execution.unanswered(violation) >= 0) {
+            int last = relevance.follow(execution.unanswered(violation));
+            ending.add("The unanswered command is last seen in step " + (last + 1) + ".");
+        }
+        relevance.addWriters(violation);
+        relevance.addMentions(violation.evidence());
+        pass.filter(found -> end.liveness())
+                .ifPresent(found -> relevance.addSubstitutes(violation.evidence(), found.passing()));
+        relevance.addLandmarks(pass.map(found -> texts(found.passing())).orElse(Set.of()));
+
+        Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
+        decisiveSetting(relevance.choose(Story.MAX_LINES)).ifPresent(ending::add);
+        ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
+                .orElse("No passing execution was found near this one"
+                        + (variants.isExhausted() ? " (search limit reached)." : ".")));
+        Set<Integer> told = relevance.choose(Story.MAX_LINES - 1 - ending.size());
+        return new Story(violation.headline(),
+                tellable(failing).mapToObj(step -> failing.line(step, told.contains(step))).toList(),
+                pass.map(found -> counterparts(found.passing(), told)).orElse(List.of()),
+                new Story.Conclusion(ending, pass.isPresent(), difference));
+    }
+
+    /** Returns the stacks of the threads of a deadlock. The violation itself names only their innermost frames. */
+    private List<String> stacks() {
+        return execution.record().steps().stream().flatMap(step -> step.output().log().stream())
+                .filter(line -> line.level().equals(LogLine.STACK) && !line.text().isEmpty()).limit(MAX_STACKS)
+                .map(line -> "The stack of " + Sentences.name(line.source()) + ": " + line.text()).toList();
+    }
+
+    private static IntStream tellable(Sentences sentences) {
+        return IntStream.range(0, sentences.execution().size()).filter(step -> sentences.of(step).weight() > 0);
+    }
+
+    private static Set<String> texts(Sentences sentences) {
+        return tellable(sentences).mapToObj(step -> sentences.of(step).text()).collect(Collectors.toSet());
+    }
+
+    /** Returns the steps of a passing execution that the story tells too, and the first that only it has. */
+    private List<Story.Line> counterparts(Sentences passing, Set<Integer> told) {
+        Set<Event> events = told.stream().map(execution::event).collect(Collectors.toCollection(HashSet::new));
+        Set<String> known = texts(failing);
+        IntStream novel = tellable(passing).filter(step -> passing.of(step).weight() == Sentences.OWN
+                && !known.contains(passing.of(step).text())).limit(Story.MAX_LINES / 2);
+        return IntStream.concat(tellable(passing).filter(step -> events.remove(passing.execution().event(step))), novel)
+                .distinct().sorted().mapToObj(step -> passing.line(step, true)).toList();
+    }
+
+    /** Prolongs each duration that the user has set, and each default that equals the delay of a told timer. */
+    private Optional<String> decisiveSetting(Set<Integer> told) {
+        Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())
+                .filter(nanos -> nanos > 0).map(Sentences::duration).collect(Collectors.toSet());
+        String values =
+                told.stream().flatMap(failing::values).collect(Collectors.joining(" ")).toLowerCase(Locale.ROOT);
+        ToLongFunction<Note> mentions = setting -> Stream.of(setting.about().split("[.-]")).skip(1)
+                .filter(word -> word.length() > 3 && values.contains(word)).count();
+        Set<String> paths = new HashSet<>();
+        Reruns reruns = reruns(replays);
+        return IntStream.range(0, execution.size()).mapToObj(execution::notes).flatMap(List::stream)
+                .filter(note -> note.kind() == Kind.SETTING || note.kind() == Kind.DEFAULT_SETTING
+                        && delays.contains(Sentences.duration(note.nanos()))
+                        && mentions.applyAsLong(note) > 1)
+                .filter(setting -> setting.nanos() <= MAX_SETTING_NANOS && paths.add(setting.about()))
+                .sorted(Comparator.comparingLong(mentions).reversed()).limit(MAX_SETTINGS).map(setting -> {
+                    long nanos = setting.nanos();
+                    long longer = nanos * StepNotes.PROLONGATION;
+                    return !reruns.pass(schedule.events(), setting.about(), end.liveness() ? 0 : longer) ? null
+                            : "The setting " + setting.about() + " = " + Form.seconds(nanos) + " matters: with "
+                                    + Form.seconds(longer) + ", this schedule passes.";
+                }).filter(Objects::nonNull).findFirst();
+    }
+}

@@ -1,0 +1,180 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.TaskKind;
+import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.ExecutionRecord.Message;
+import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.minimizer.EventShape;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The division of an execution's steps into those that a reader needs and those that explanations and diagrams leave
+ * out. Steps are identified by their index, from 0.
+ *
+ * <p>A <em>minor</em> step is left out silently. A <em>quiet period</em> is a long run of automatic steps that change
+ * no state, and is summed up in one line.
+ */
+public final class Outline {
+    /** The shortest quiet period, in steps that are not minor. */
+    private static final int MIN_QUIET_STEPS = 10;
+    /** The number of steps cut from the end of a quiet period, because they may explain the next change. */
+    private static final int BEFORE_CHANGE = 3;
+    /** The number of causes of the last step that are never part of a quiet period. */
+    private static final int LAST_CAUSES = 10;
+
+    private final List<StepRecord> steps;
+    private final Map<Event, Message> messages = new HashMap<>();
+    /** The last step that concerns each message, timer and task. */
+    private final Map<Event, Integer> lastStepOf = new HashMap<>();
+    /** The actors of libraries, which are recognized by the internal messages that they receive. */
+    private final Set<String> libraryActors = new HashSet<>();
+    private final BitSet minor = new BitSet();
+    private final BitSet quiet = new BitSet();
+    private final BitSet meanwhile = new BitSet();
+
+    public Outline(ExecutionRecord execution) {
+        steps = execution.steps();
+        for (Message message : execution.messages()) {
+            messages.put(message.delivery(), message);
+            if (message.internal() && (message.delivery() instanceof Deliver
+                    || message.delivery() instanceof Run run && run.kind() == TaskKind.START)) {
+                libraryActors.add(message.delivery().owner());
+            }
+        }
+        execution.nodes().forEach(libraryActors::remove);
+        for (int i = 0; i < steps.size(); i++) {
+            lastStepOf.put(handover(i), i);
+        }
+        BitSet preemptions = new BitSet();
+        for (int i = 0; i < steps.size(); i++) {
+            if (preemptedAt(i) != null) {
+                markPreemption(i, preemptions);
+            }
+        }
+        for (int i = 0; i < steps.size() - 1; i++) {
+            minor.set(i, !preemptions.get(i) && isMinorKind(i) && !hasEffect(steps.get(i)));
+        }
+        BitSet needed = lastCauses();
+        needed.or(preemptions);
+        needed.or(meanwhile);
+        markQuietPeriods(needed);
+    }
+
+    /** Returns true for an unremarkable step of a library's own actor, an arrival, or the plan of a preemption. */
+    public boolean isMinor(int step) {
+        return minor.get(step);
+    }
+
+    /** Returns true if a step is in a quiet period. */
+    public boolean isQuiet(int step) {
+        return quiet.get(step);
+    }
+
+    /** Returns true if a message, timer or task belongs to a library's bookkeeping. */
+    public boolean isInternal(Handover delivery) {
+        return delivery instanceof Fire fire && libraryActors.contains(fire.owner())
+                || messages.containsKey(delivery) && messages.get(delivery).internal();
+    }
+
+    /** Returns true for an actor of a library. */
+    boolean isOfLibrary(String actor) {
+        return libraryActors.contains(actor);
+    }
+
+    /** Returns the place at which the code of a step was preempted, or null if it was not. */
+    public String preemptedAt(int step) {
+        Run resumption = resumption(step);
+        return resumption == null ? null : resumption.resumesAt();
+    }
+
+    /** Returns the step that created the message, timer or task of a step, or -1. */
+    public int cause(int step) {
+        Message message = messages.get(handover(step));
+        return message == null ? -1 : message.sent() - 1;
+    }
+
+    /** Returns true if other code of the step's node is preempted during the step. */
+    public boolean isMeanwhile(int step) {
+        return meanwhile.get(step);
+    }
+
+    private Handover handover(int step) {
+        return EventShape.handover(steps.get(step).event());
+    }
+
+    private Run resumption(int step) {
+        return steps.get(step).output().resumption();
+    }
+
+    private void markPreemption(int step, BitSet preemptions) {
+        String node = steps.get(step).nodeName();
+        int ended = messages.get(resumption(step)).ended();
+        int end = ended == 0 ? steps.size() : ended - 1;
+        for (int i = step + 1; i < end; i++) {
+            if (node.equals(steps.get(i).nodeName())) {
+                meanwhile.set(i);
+            }
+        }
+        preemptions.set(step);
+        preemptions.set(end);
+    }
+
+    /**
+     * Returns true if a step is minor unless it has an effect. The arrival of an application's message is not minor if
+     * the schedule lists it, or if no later step handles the message.
+     */
+    private boolean isMinorKind(int step) {
+        Event event = steps.get(step).event();
+        if (event instanceof Arrive arrive) {
+            return isInternal(arrive.handover()) || !steps.get(step).chosen() && lastStepOf.get(handover(step)) > step;
+        }
+        return event instanceof Preempt || event instanceof Handover delivery && isInternal(delivery);
+    }
+
+    private static boolean hasEffect(StepRecord step) {
+        return !step.output().answers().isEmpty() || step.output().uncaught() != null
+                || step.node() != null && (step.node().before() == null || !step.node().fields().isEmpty());
+    }
+
+    /** Returns the chain of messages and tasks that led to the last step, back to a timer or an external event. */
+    private BitSet lastCauses() {
+        BitSet causes = new BitSet();
+        int step = steps.size() - 1;
+        while (step >= 0 && causes.cardinality() < LAST_CAUSES) {
+            causes.set(step, !minor.get(step));
+            step = handover(step) instanceof Fire ? -1 : cause(step);
+        }
+        return causes;
+    }
+
+    private void markQuietPeriods(BitSet needed) {
+        int[] shown = IntStream.range(0, steps.size()).filter(step -> !minor.get(step)).toArray();
+        int from = 0;
+        for (int i = 0; i <= shown.length; i++) {
+            if (i == shown.length || needed.get(shown[i]) || !isRoutine(steps.get(shown[i]))) {
+                if (i - from >= MIN_QUIET_STEPS) {
+                    quiet.set(shown[from], shown[i - BEFORE_CHANGE]);
+                }
+                from = i + 1;
+            }
+        }
+    }
+
+    /** Returns true for an automatic step in simulated time with no state change, answer or exception. */
+    private static boolean isRoutine(StepRecord step) {
+        return step.nanos() != Event.UNTIMED && !step.chosen() && !hasEffect(step);
+    }
+}

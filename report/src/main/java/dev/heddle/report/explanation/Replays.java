@@ -1,0 +1,29 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.fuzz.Heartbeat;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Outcome;
+
+/** The means by which a narrator runs a schedule and its variants. */
+public interface Replays {
+    /** Replays a schedule, and skips the events that are not possible. */
+    Outcome run(Schedule schedule, StepListener listener);
+
+    /** Returns a new monitor of an invariant, which shows the values that it reads. */
+    default Monitor monitor(String invariant) {
+        return (cluster, acted) -> null;
+    }
+
+    /** Returns true if a schedule runs in full, and all its checks hold. */
+    default boolean passes(Schedule schedule, StepListener listener) {
+        return run(schedule, listener) instanceof Outcome.Passed;
+    }
+
+    /** Returns the replays of a target. */
+    static Replays of(Replayer replayer, Heartbeat heartbeat) {
+        return new TargetReplays(replayer.coordinator(), heartbeat);
+    }
+}

@@ -1,0 +1,405 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.TaskKind;
+import dev.heddle.harness.event.TimerKind;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.external.Command;
+import dev.heddle.harness.fault.HandoverFault;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Clause.Type;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.schedule.SessionPlan;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.minimizer.EventShape;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Puts the steps of an execution into words. */
+public final class Sentences {
+    /** The weights of a step: one that a reader knows from the application's code, and one of a library. */
+    static final double OWN = 1;
+    static final double MINOR = 0.5;
+    /** The weight of a step that is told only if it decides the outcome. */
+    static final double FAINT = 0.1;
+    static final double SILENT = 0;
+
+    static final String JOURNAL = "/journal";
+
+    /** The time within which a node's changes of one value make one sentence. */
+    private static final long BURST_NANOS = 100_000_000;
+    private static final Set<Type> SENDS = EnumSet.of(Type.SEND, Type.SERVICE_REQUEST, Type.SQL_REQUEST);
+    /** The timers that only drive threads and the network. */
+    private static final Set<TimerKind> ROUTINE_TIMERS = EnumSet.of(
+            TimerKind.WAKE_UP, TimerKind.MAIN, TimerKind.TCP_BYTES, TimerKind.TCP_RETRANSMISSION, TimerKind.DNS);
+    private static final int POLLING_VISITS = 200;
+    private static final int MAX_DEEDS = 4;
+    private static final int MAX_RECEIVED_LENGTH = 300;
+    private static final int MAX_SENT_LENGTH = 60;
+    /** Matches the package and the outer classes in the name of a class. */
+    private static final Pattern QUALIFIER = Pattern.compile("\\b([a-z]\\w*\\.){2,}(\\w+\\$)*(?=[A-Z]\\w*[\\[({:])");
+    /** Matches the address of a process. The group is its host. */
+    private static final Pattern ADDRESS = Pattern.compile("(?<![\\w.])[\\w.]+://[\\w-]+@([\\w.-]+):\\d+");
+    /** Matches the part of a name that only says which machinery of a node is at work. */
+    private static final Pattern MACHINERY =
+            Pattern.compile("/(tcp-\\d|IO-TCP|Materializers/|StreamSupervisor-|kafka-\\S*thread|\\S*io\\.pinned).*");
+
+    private final AnnotatedExecution execution;
+    private final Deeds deeds;
+    private final List<Sentence> all = new ArrayList<>();
+    /** The number of steps at each place. A rare place says more about a step than a frequent one. */
+    private final Map<String, Long> visits;
+    /** The steps whose sentences name the message, timer, task or command that they handle. */
+    private final BitSet namesOccasion = new BitSet();
+    /** The last step of each node that did nothing but change a value in a library. */
+    private final Map<List<String>, Integer> bursts = new HashMap<>();
+
+    /**
+     * A step in words.
+     *
+     * @param opening the occasion of the step, with its subject
+     * @param deeds all that the step does, even if the text has no room for it
+     */
+    record Sentence(String actor, String opening, String text, String place, double weight, List<Note> deeds) {}
+
+    Sentences(AnnotatedExecution execution, Violation violation) {
+        this.execution = execution;
+        deeds = new Deeds(execution, violation);
+        visits = IntStream.range(0, execution.size()).boxed().flatMap(this::places)
+                .collect(Collectors.groupingBy(place -> place, Collectors.counting()));
+        IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
+    }
+
+    AnnotatedExecution execution() {
+        return execution;
+    }
+
+    Sentence of(int step) {
+        return all.get(step);
+    }
+
+    /** Returns the application's names and values that a step's sentence shows. */
+    Stream<String> values(int step) {
+        Event event = execution.event(step);
+        Stream<String> ofOccasion = !namesOccasion.get(step) ? Stream.empty()
+                : event instanceof Command command ? Stream.of(command.text()) : values(EventShape.handover(event));
+        return Stream.of(Stream.of(of(step).actor), ofOccasion,
+                kept(of(step).deeds).stream().flatMap(deed -> deed.clause().values().stream()))
+                .flatMap(Function.identity()).map(Sentences::plain);
+    }
+
+    private Stream<String> values(Handover handover) {
+        if (handover instanceof Deliver deliver) {
+            return Stream.of(Excerpt.of(plain(deliver.message().text()), MAX_RECEIVED_LENGTH),
+                    name(deliver.message().from()));
+        } else if (handover instanceof Fire fire) {
+            return Stream.of(fire.kind() == TimerKind.WAKE_UP ? execution.origin(fire).site().callee() : fire.timer());
+        }
+        return handover instanceof Run run && execution.origin(run).external() ? Stream.of(run.task()) : Stream.empty();
+    }
+
+    Story.Line line(int step, boolean told) {
+        long nanos = execution.step(step).nanos();
+        String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
+        return new Story.Line(step + 1, time, of(step).actor, of(step).text, of(step).place, told);
+    }
+
+    private Sentence describe(int step) {
+        Event event = execution.event(step);
+        List<Note> done = deeds.of(step);
+        String rarest = rarestPlace(step);
+        Handover handover = event instanceof Arrive arrive && !done.isEmpty() ? arrive.handover()
+                : event instanceof Handover own ? own : null;
+        // The reader knows the node whose view or connection has changed, but not the library's actor that did it.
+        boolean ofNode = handover != null && !deeds.isOwn(handover) && (isMachinery(handover)
+                || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.origin(handover).protocol())
+                || handover != null && execution.isOfServer(step);
+        String actor = ofNode && !execution.owner(step).startsWith(TestProgram.NODE + "/")
+                ? name(Event.nodeOf(execution.owner(step)))
+                : execution.prefix(step) + name(execution.owner(step));
+        if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE) {
+            continueBurst(step, actor, done);
+        }
+        String opening = handover == null ? happening(event) : ofNode ? "" : occasion(handover, actor);
+        if (handover instanceof Run run && execution.has(step, Kind.FAILED_CALL)) {
+            opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
+                    + "\" fails on its way";
+        } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
+            opening = '"' + lost.message().text() + "\" is lost on its way from " + name(lost.message().from());
+        }
+        namesOccasion.set(step, !opening.isEmpty());
+        List<Note> kept = kept(done);
+        String place = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::place)
+                .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
+                        ? execution.origin(handover).site().place() : rarest);
+        String text = plain(join(actor, opening, kept, place));
+        return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,
+                place,
+                weight(step, done, !rarest.isEmpty()), done);
+    }
+
+    private Stream<String> places(int step) {
+        return execution.notes(step).stream().map(Note::place).filter(place -> !place.isEmpty()).distinct();
+    }
+
+    /** Returns the rarest line in the file that has most of a step's rare lines, or an empty text. */
+    private String rarestPlace(int step) {
+        Map<String, Double> rarity = places(step).collect(Collectors.toMap(
+                Sentences::file, place -> 1.0 / (visits.get(place) * visits.get(place)), Double::sum));
+        return places(step).min(Comparator.comparing((String place) -> -rarity.get(file(place)))
+                .thenComparing(visits::get)).orElse("");
+    }
+
+    static boolean isMachinery(Handover handover) {
+        return MACHINERY.matcher(handover.owner()).find()
+                || handover instanceof Deliver deliver && deliver.message().from().contains("/tcp-");
+    }
+
+    /** Takes over the deeds of the node's last change of the same value, if that was a moment ago. */
+    private void continueBurst(int step, String node, List<Note> done) {
+        Integer last = bursts.put(List.of(node, done.get(0).about()), step);
+        if (last != null && of(last).deeds.size() < MAX_DEEDS
+                && execution.step(step).nanos() - execution.step(last).nanos() < BURST_NANOS) {
+            done.addAll(0, all.set(last, new Sentence(node, "", "", "", SILENT, List.of())).deeds);
+        }
+    }
+
+    private double weight(int step, List<Note> done, boolean runsApplication) {
+        Event event = execution.event(step);
+        AnnotatedExecution.Creation origin = execution.origin(event);
+        boolean own = EventShape.handover(event) != null && deeds.isOwn(EventShape.handover(event));
+        if (event instanceof Deliver && execution.has(step, Kind.FAILED_CALL)) {
+            return OWN;
+        } else if (!(event instanceof Deliver) && execution.callsService(step) && !execution.isIntervention(step)
+                && done.stream().allMatch(deed -> deed.kind() == Kind.WAIT || deed.kind() == Kind.CREATION)) {
+            return SILENT;
+        } else if (onlyCarriesSql(step, done)) {
+            return FAINT;
+        } else if (execution.isIntervention(step)
+                || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {
+            boolean onlyWarns = event instanceof Handover && !own && done.stream().allMatch(Sentences::isLog);
+            return event instanceof Boot || onlyWarns ? MINOR : OWN;
+        } else if (execution.isOfServer(step) || onlyPolls(step, done)) {
+            return SILENT;
+        } else if (done.isEmpty() && TestProgram.isTestThread(execution.owner(step)) && execution.task(step) < 0
+                && origin.delayNanos() < Deeds.MOMENT_NANOS) {
+            return runsApplication ? FAINT : SILENT;
+        } else if (event instanceof Deliver) {
+            boolean unusual = origin.protocol() && !execution.isRoutine(event);
+            return own ? OWN : unusual || runsApplication || !done.isEmpty() ? MINOR : SILENT;
+        } else if (event instanceof Fire fire) {
+            boolean placed = runsApplication || !origin.site().callee().matches("|create|apply");
+            boolean routine = execution.isRoutine(fire) || isMachinery(fire) || ROUTINE_TIMERS.contains(fire.kind());
+            return own && (placed || execution.step(step).chosen()) ? OWN : routine && done.isEmpty() ? SILENT : MINOR;
+        } else if (event instanceof Run run) {
+            boolean resumesAtLine = run.resumesAt() != null && run.resumesAt().contains(":");
+            return origin.external() || resumesAtLine || runsApplication && run.kind() != TaskKind.START ? OWN
+                    : !done.isEmpty() || runsApplication ? MINOR : own && run.kind() == TaskKind.START ? FAINT : SILENT;
+        }
+        return event instanceof Arrive && own && execution.step(step).chosen() ? OWN : SILENT;
+    }
+
+    /** Returns true if a step only sends or delivers a statement or its result. The step that runs it says more. */
+    private boolean onlyCarriesSql(int step, List<Note> done) {
+        return execution.event(step) instanceof Run run && !execution.has(step, Kind.FAILED_CALL)
+                && done.stream().allMatch(deed -> deed.clause().is(Type.SQL_REQUEST))
+                && (!done.isEmpty() || run.kind() == TaskKind.SQL || run.kind() == TaskKind.SQL_RESULT);
+    }
+
+    /** Returns true if a step only goes on waiting in a loop that runs all the time. */
+    private boolean onlyPolls(int step, List<Note> done) {
+        return execution.has(step, Kind.WAIT) && done.stream().allMatch(deed -> deed.kind() == Kind.WAIT)
+                && visits.getOrDefault(rarestPlace(step), 0L) > POLLING_VISITS;
+    }
+
+    /** Returns the deeds that fit into a sentence: the most important kinds, and of these the last. */
+    static List<Note> kept(List<Note> done) {
+        List<Note> kept = new ArrayList<>();
+        Set<Clause> seen = new HashSet<>();
+        // Of the log, one warning or else one line is enough.
+        Note logged = done.stream().filter(Sentences::isLog).min(Comparator.comparing(Note::kind)).orElse(null);
+        for (Note deed : done) {
+            boolean mayRepeat = deed.kind() == Kind.CHANGE || SENDS.contains(deed.clause().type());
+            if (isLog(deed) && deed != logged || !seen.add(deed.clause()) && !mayRepeat) {
+                continue;
+            }
+            Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
+            Clause merged = last == null ? null : last.clause().mergedWith(deed.clause());
+            if (merged != null && last.clause().words().length() < 2 * MAX_SENT_LENGTH) {
+                kept.set(kept.size() - 1, new Note(last.kind(), merged, "", last.site()));
+            } else {
+                kept.add(deed);
+            }
+            if (kept.size() > MAX_DEEDS) {
+                kept.remove(Collections.max(kept, Comparator.comparing(Note::kind)));
+            }
+        }
+        return kept;
+    }
+
+    private static String file(String place) {
+        return place.substring(0, place.indexOf(':') + 1);
+    }
+
+    private static boolean isLog(Note deed) {
+        return deed.clause().is(Type.LOG);
+    }
+
+    /** Returns the line of a deed if the sentence does not show it. A send in another file is probably in a helper. */
+    private static String location(Note deed, String place) {
+        String file = file(place);
+        boolean mayBeInHelper = SENDS.contains(deed.clause().type()) || deed.clause().is(Type.SET_TIMER);
+        return deed.place().isEmpty() || deed.place().equals(place) || !deed.place().startsWith(file) && mayBeInHelper
+                ? ""
+                : " (" + deed.place().replace(file, file.isEmpty() ? "" : "line ") + ")";
+    }
+
+    /** Returns the words for a deed that follows another clause. */
+    static String words(Note deed) {
+        return (deed.clause().is(Type.CONSEQUENCE) ? "so " : "") + deed.clause().words();
+    }
+
+    private static String join(String actor, String opening, List<Note> kept, String place) {
+        if (kept.isEmpty()) {
+            return opening.isEmpty() ? actor + " runs" : opening;
+        }
+        StringBuilder text = new StringBuilder(opening);
+        boolean actorIsNamed = opening.startsWith(actor + " ");
+        for (int i = 0; i < kept.size(); i++) {
+            Note deed = kept.get(i);
+            boolean consequence = deed.clause().is(Type.CONSEQUENCE);
+            boolean first = text.isEmpty();
+            text.append(first ? "" : i < kept.size() - 1 || consequence ? ", " : ", and ")
+                    .append(consequence || actorIsNamed ? "" : actor + " ")
+                    .append(first ? deed.clause().words() : words(deed)).append(location(deed, place));
+            actorIsNamed = !consequence;
+        }
+        return text.toString();
+    }
+
+    /** Returns the words for a command, a fault or another event that no actor handles. */
+    String happening(Event event) {
+        if (event instanceof Command command && !command.startsSession()) {
+            return command.client() + " sends " + command.text() + " to " + command.node();
+        } else if (event instanceof Handover handover) {
+            return Optional.of(occasion(handover, name(handover.owner()))).filter(words -> !words.isEmpty())
+                    .orElse(name(handover.owner()) + " runs");
+        }
+        return event instanceof HandoverFault fault && fault.during() instanceof Run run
+                ? fault.wordsDuring(happening(run))
+                : event.words(Excerpt::ofValue);
+    }
+
+    /** Returns the words for the reason why an actor runs, or an empty text if its deeds say enough. */
+    private String occasion(Handover handover, String actor) {
+        AnnotatedExecution.Creation origin = execution.origin(handover);
+        if (handover instanceof Deliver deliver) {
+            String from = name(deliver.message().from().endsWith("/user") && origin.step() >= 0
+                    ? execution.owner(origin.step())
+                    : deliver.message().from());
+            if (SessionPlan.parse(deliver.message().text()).isPresent()) {
+                return actor + " begins a session";
+            }
+            String text = Excerpt.of(plain(deliver.message().text()), MAX_RECEIVED_LENGTH);
+            return text.equals("AsyncInput") ? "" : actor + " gets " + text
+                    + (from.equals(actor) ? "" : " from " + from);
+        } else if (handover instanceof Fire fire) {
+            String delay = duration(origin.delayNanos());
+            return switch (fire.kind()) {
+                case MAIN, TIME_LIMIT -> "";
+                case WAKE_UP ->
+                    origin.delayNanos() < Deeds.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
+                            ? "" : actor + " has waited for " + delay
+                                    + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
+                case ASK_TIMEOUT -> "an ask of " + actor + " times out after " + delay;
+                case RECEIVE_TIMEOUT -> actor + " gets its receive timeout of " + delay;
+                default ->
+                    actor + (fire.timer().contains("$$") ? " gets a timer" : " gets its timer " + brief(fire.timer()))
+                            + " after " + delay;
+            };
+        }
+        Run run = (Run) handover;
+        return origin.external() ? exchangeEnds(run) : switch (run.kind()) {
+            case START -> actor + " starts";
+            case RESTART -> actor + " restarts";
+            case DEATH_WATCH -> actor + " learns that a child or a watched actor has stopped";
+            case SUPERVISION -> actor + " learns that a child has failed";
+            case RESUME_AT -> run.resumesAt().equals(Deviations.AFTER_SEND) ? "" : actor + " goes on";
+            default -> "";
+        };
+    }
+
+    /** Returns the deed that begins an exchange with a journal, a database or a service. */
+    static Clause exchangeBegins(Run run) {
+        String label = Excerpt.ofValue(run.task());
+        if (run.owner().endsWith(JOURNAL)) {
+            return Clause.of("begins to %s", label);
+        }
+        return run.kind() == TaskKind.CALLBACK ? Clause.of("calls %s", run.kind().subject(label))
+                : Clause.of(run.kind() == TaskKind.SQL ? Type.SQL_REQUEST : Type.SERVICE_REQUEST, "sends \"%s\"",
+                        label);
+    }
+
+    private static String exchangeEnds(Run run) {
+        String label = Excerpt.ofValue(run.task());
+        if (run.owner().endsWith(JOURNAL)) {
+            return run.kind() == TaskKind.PERSIST ? name(run.owner()) + " stores " + run.kind().subject(label)
+                    : "the request to " + label + " arrives";
+        }
+        return run.kind() == TaskKind.CALLBACK ? name(run.owner()) + " gets the result of " + run.kind().subject(label)
+                : '"' + label + "\" arrives";
+    }
+
+    /** Returns the name that stories have for an actor or thread of a schedule. */
+    public static String name(String owner) {
+        return TestProgram.isTestThread(owner) ? "the test" : MACHINERY.matcher(owner).replaceFirst("")
+                .replaceFirst("^" + TestProgram.NODE + "/user$", "the guardian")
+                .replaceFirst("^" + TestProgram.NODE + "/", "")
+                .replaceFirst("(.*)/~flow.*", "a stream of $1").replaceFirst("[^/]*\\.([\\w-]*dispatcher-\\d+)$", "$1");
+    }
+
+    /** Returns the text of a message, or only its kind if the text is long. The receiver's step has all of it. */
+    static String brief(String text) {
+        return text.length() <= MAX_SENT_LENGTH || !text.matches("(?s)\\w+ ?[({\\[].*")
+                ? Excerpt.ofValue(text)
+                : EventShape.kind(text);
+    }
+
+    /** Returns a duration without the few milliseconds that a scheduler adds to a long one. */
+    static String duration(long nanos) {
+        long unit = nanos >= 1_000_000_000 ? 50_000_000 : nanos >= 1_000_000 ? 1_000_000 : 1_000;
+        long rounded = nanos / unit * unit;
+        return rounded >= 1_000_000_000 ? Form.seconds(rounded) : Form.seconds(rounded * 1000).replace("s", "ms");
+    }
+
+    /** Returns a text in one line, without packages, and with the names of nodes for their addresses. */
+    static String plain(String text) {
+        return ADDRESS.matcher(QUALIFIER.matcher(text).replaceAll("")).replaceAll("$1")
+                .replaceAll("UniqueAddress\\(([^,]+),-?\\d+\\)", "$1").replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,24 @@
+package dev.heddle.report.explanation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.harness.run.NodeChange.FieldChange;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChangeWordsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | 2 | changes x from 1 to 2
+            | [job] | sets x to [job]
+            [] | [job] | adds job to x
+            [a, b{c, d}] | [a] | removes b{c, d} from x
+            [a, b] | [b, a] | reorders x
+            [n1 Up, n2 Up] | [n1 Up, n2 Leaving] | replaces n2 Up by n2 Leaving in x
+            """)
+    void namesOnlyWhatDiffers(String before, String after, String words) {
+        assertEquals(words,
+                ChangeWords.note(new FieldChange("x", before, after), field -> {}, List.of()).clause().words());
+    }
+}

@@ -1,0 +1,241 @@
+package dev.heddle.report.explanation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.fuzz.Heartbeat;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.minimizer.engine.Racy;
+import dev.heddle.minimizer.engine.Relay;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The facts that stories tell of toy targets. The checked-in {@code .story} files have the exact words. */
+class NarratorTest {
+    private static final String BOOT = "boot n1\nboot n2\n";
+    private static final String LOST_UPDATE = """
+            boot n1
+            command c1 -> n1 add
+            preempt n1 at Racy.java:7
+            deliver c1 -> n1 add #1
+            run n1 work#1
+            run n1 resume at Racy.java:7#1
+            """;
+
+    private static Schedule schedule(Target target, String events) {
+        Header header = Header.of("toy", target.nodes().size(), 1).withBugs(List.of("the-bug"))
+                .withNetwork(events.contains("duplicate") ? NetworkKind.UDP : NetworkKind.FIFO)
+                .withTiming(events.startsWith("at ") ? Timing.SIMULATED : Timing.ASYNCHRONOUS);
+        return new Schedule(header, events.lines().map(Faults.VOCABULARY::parse).toList());
+    }
+
+    /** Returns the events in which n1 gets some commands. */
+    private static String commands(String... texts) {
+        return Stream.of(texts).map("command c1 -> n1 %1$s\ndeliver c1 -> n1 %1$s #1\n"::formatted)
+                .collect(Collectors.joining());
+    }
+
+    private static Story story(Target target, String events) {
+        return story(target, target, events);
+    }
+
+    private static Story story(Target target, Target withoutBug, String events) {
+        Schedule schedule = schedule(target, events);
+        try (Replayer own = new Replayer(target, target.invariants(), schedule.header());
+                Replayer right = new Replayer(withoutBug, withoutBug.invariants(), schedule.header())) {
+            Outcome outcome = own.strict(schedule, StepListener.NONE).outcome();
+            return Narrator.tell(Replays.of(own, new Heartbeat()), Replays.of(right, new Heartbeat()), schedule,
+                    assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation());
+        }
+    }
+
+    /** Asserts that each pattern is found in a line of the story. */
+    private static void assertTells(Story story, String... facts) {
+        String text = String.join("\n", story.lines());
+        for (String fact : facts) {
+            assertTrue(Pattern.compile(fact).matcher(text).find(), fact + " is missing in\n" + text);
+        }
+    }
+
+    private static void assertPassesIf(String condition, Story story) {
+        assertTells(story, "It passes if .*" + condition + ".*\\z");
+        assertFalse(story.passing().isEmpty());
+    }
+
+    @Test
+    void tracesAValueBackThroughItsWriters() {
+        Story story = story(Relay.of(2, 6), BOOT + commands("add 2", "add 3")
+                + "deliver n1 -> n2 Sum{2} #1\ndeliver n1 -> n2 Sum{5} #1");
+        assertTells(story, "^limit violated by n2", "4\\. n1 gets add 2 from c1.*sum from 0 to 2",
+                "6\\. n1 .*sends Sum.5. to n2", "7\\. n2 .*sum from 0 to 2", "8\\. n2 .*sum from 2 to 7");
+        assertNull(story.difference());
+    }
+
+    @Test
+    void hasAtMostFifteenLines() {
+        String[] additions = IntStream.rangeClosed(1, 40).mapToObj(n -> "add " + n).toArray(String[]::new);
+        String crashes = "crash n2\nrecover n2\n".repeat(10);
+        Story story = story(Relay.thatDoubles(2, 1640), Relay.of(2, 1640), BOOT + crashes + commands(additions));
+        assertEquals(15, story.lines().size(), story.lines().toString());
+        assertTells(story, "n1 gets add 1 ", "n1 gets add 40 ");
+    }
+
+    @Test
+    void tellsTheStateThatACrashHasLost() {
+        assertTells(story(Relay.of(2, 9), BOOT + commands("add 4") + "crash n1\nrecover n1\n" + commands("add 9")),
+                "5\\. n1 crashes", "6\\. n1 restarts.*sum from 4 to 0");
+    }
+
+    @Test
+    void tellsWritesAndSyncsIfTheNodeCrashes() {
+        String writes = BOOT + commands("write1", "write2", "sync", "write3");
+        assertTells(story(Relay.of(2, 9), writes + "crash n1\nrecover n1\n" + commands("add 9")),
+                "8\\. n1 .*syncs 2 records", "10\\. n1 .*writes 1 record", "11\\. n1 crashes.*loses 1 record");
+        assertFalse(story(Relay.of(2, 9), writes + commands("add 9")).lines().toString().contains("record"));
+    }
+
+    @Test
+    void tellsASyncBeforeACrashInAHandler() {
+        assertTells(story(Relay.of(2, 9), BOOT + commands("write1") + """
+                command c1 -> n1 sync
+                crash n1 during deliver c1 -> n1 sync #1 after sync 1
+                recover n1
+                """ + commands("add 9")), "6\\. n1 crashes after sync 1.*syncs 1 record");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"add 1, sum from 0 to 2, sum from 0 to 1", "ask, sum of 2, sum of 1", "tell, Sum{2}, Sum{1}"})
+    void namesTheFirstStepThatDiffersWithoutTheBug(String command, String with, String without) {
+        Story story = story(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands(command, "add 5"));
+        assertEquals(4, story.difference().event());
+        assertTells(story, "4\\. .*" + Pattern.quote(with), "the-bug.*" + Pattern.quote(without));
+    }
+
+    @Test
+    void aFieldThatIsWrittenDifferentlyFromTheStartIsNotCompared() {
+        assertNull(story(Relay.of(2, 4), Relay.of(2, 4).withUnit(" euros"), BOOT + commands("add 4")).difference());
+    }
+
+    @Test
+    void theStartOfAnotherVersionIsNotWhereItGoesWrong() {
+        Story story = story(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands("version", "add 5"));
+        assertEquals(6, story.difference().event());
+    }
+
+    @Test
+    void passesWithoutAPreemption() {
+        Story story = story(new Racy(), LOST_UPDATE);
+        assertTells(story, "4\\. n1 gets add.*preempted.*Racy.java:7", "5\\. .*count from 0 to 1", "6\\. n1 goes on");
+        assertPassesIf("n1 is not preempted at Racy.java:7", story);
+    }
+
+    @Test
+    void passesInAnotherOrder() {
+        assertPassesIf("before step 5: n1/worker", story(new Racy(), "boot n1\n" + commands("later", "check")));
+    }
+
+    @Test
+    void passesIfACommandComesLater() {
+        assertPassesIf("c1 sends check to n1 \\d+ms later", story(new Racy(), """
+                at 1s command c1 -> n1 ask
+                at 1s command c1 -> n1 check
+                at 2s end
+                """));
+    }
+
+    @Test
+    void passesWithoutAFault() {
+        Story story = story(Relay.of(2, 8), BOOT + commands("add 4") + """
+                duplicate n1 -> n2 Sum{4} #1
+                deliver n1 -> n2 Sum{4} #1
+                deliver n1 -> n2 Sum{4} #2
+                """);
+        assertTells(story, "5\\. Sum.4. from n1 to n2 is duplicated\n");
+        assertPassesIf("step 5 does not happen", story);
+    }
+
+    @Test
+    void passesWithoutACommand() {
+        assertPassesIf("c1 does not send add 3", story(Relay.of(2, 5), BOOT + commands("add 2", "add 3")));
+    }
+
+    @Test
+    void saysIfNoPassingExecutionIsFound() {
+        Story story = story(Relay.of(2, 0), "boot n1");
+        assertTells(story, "No passing execution was found.*\\z");
+        assertEquals(List.of(), story.passing());
+    }
+
+    @Test
+    void tellsNoStepsIfTheViolationDoesNotRecur() {
+        Relay target = Relay.of(2, 100);
+        Schedule schedule = schedule(target, BOOT + commands("add 1"));
+        try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
+            Story story = Narrator.tell(Replays.of(replayer, new Heartbeat()), null, schedule,
+                    Violation.of("limit", List.of("n1"), "too much"));
+            assertTells(story, "No explanation was found");
+            assertEquals(List.of(), story.told());
+        }
+    }
+
+    /** Returns the story of a violation that occurs whenever an execution has a certain event. */
+    private static Story blaming(String culprit, String events) {
+        return blaming(culprit, events, new Outcome.Violated(Violation.of("limit", List.of("n1"), "")));
+    }
+
+    private static Story blaming(String culprit, String events, Outcome.Violated end) {
+        Relay target = Relay.of(2, 100);
+        Schedule schedule = schedule(target, events);
+        try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
+            return Narrator.tell((variant, listener) -> {
+                Outcome outcome = replayer.lenient(variant, listener).outcome();
+                return variant.events().contains(Faults.VOCABULARY.parse(culprit)) ? end : outcome;
+            }, null, schedule, end.violation());
+        }
+    }
+
+    @Test
+    void tellsWhatIsPublishedInPlaceOfAMissingValue() {
+        String[] noise = IntStream.rangeClosed(1, 15).mapToObj(n -> "add 1" + "x".repeat(n)).toArray(String[]::new);
+        String events = BOOT + commands("add 44") + "crash n2\nrecover n2\n".repeat(10) + "crash n1\nrecover n1\n"
+                + commands("publish") + commands(noise);
+        var missing = new Outcome.Violated(
+                Violation.of("limit", List.of("n1"), Clause.of("%s is missing", Clause.subject(44))), true);
+        assertTells(blaming("crash n1", events, missing), "produces 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            at 1s crash n1 with power loss | step 3.*the power stays on
+            at 1s pause n1 8s              | step 3 is milder
+            at 1s crash n1                 | step 3 happens 1ms later
+            """)
+    void passesIfAFaultIsChanged(String fault, String condition) {
+        assertPassesIf(condition, blaming(fault, fault + "\nat 20s end"));
+    }
+
+    @Test
+    void passesWithoutATimer() {
+        String timer = "fire n1 late #1";
+        assertPassesIf("step 5 does not happen", blaming(timer, BOOT + commands("later 3") + timer));
+    }
+}
