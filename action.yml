@@ -1,12 +1,12 @@
 name: Heddle
-description: Runs the tests of a Maven, Gradle or sbt project in many orders, and explains those that are flaky.
+description: Runs the tests of a Maven, Gradle or sbt project in many schedules, and explains those that are flaky.
 branding: { icon: shuffle, color: blue }
 
 inputs:
   version:
     description: The version of Heddle, for Maven and for merging. The default is that of the action's tag.
   time:
-    description: A time budget, such as 10m. Without one, each test runs in 100 orders.
+    description: A time budget, such as 10m. Without one, each test runs in 100 schedules.
   seed:
     description: The seed of the orders.
   shard:
@@ -19,7 +19,7 @@ inputs:
   command:
     description: The command that runs Heddle. The default depends on the project's build file.
   working-directory:
-    description: The project's folder.
+    description: The project's directory.
     default: .
   name:
     description: The name of the cache and the artifacts. Each use of the action in a workflow needs its own.

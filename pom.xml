@@ -35,7 +35,7 @@
     <module>tools/junit</module>
     <module>aspects/akka</module>
     <module>aspects/pekko</module>
-    <module>checks/story-files</module>
+    <module>checks/explanation-files</module>
     <module>services/kafka</module>
     <module>services/postgres</module>
     <module>raft-target</module>
@@ -212,7 +212,7 @@
       </dependency>
       <dependency>
         <groupId>dev.heddle</groupId>
-        <artifactId>heddle-story-files</artifactId>
+        <artifactId>heddle-explanation-files</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -354,7 +354,7 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- classfile: Scala's annotations are not on the class path; processing: none is used. -->
+              <!-- classfile: Scala's annotations are not on the classpath; processing: none is used. -->
               <arg>-Xlint:all,-classfile,-processing,-serial</arg>
             </compilerArgs>
           </configuration>
@@ -468,7 +468,7 @@
     <profile>
       <id>checks</id>
       <properties>
-        <test.tier>long &amp; !story</test.tier>
+        <test.tier>long &amp; !nightly</test.tier>
       </properties>
       <modules>
         <module>checks/libraries</module>
@@ -476,7 +476,7 @@
         <module>checks/network</module>
         <module>checks/containers</module>
         <module>checks/known-bugs</module>
-        <module>checks/stories</module>
+        <module>checks/explanations</module>
         <module>checks/opendaylight</module>
         <module>checks/opendaylight-ownership</module>
         <module>checks/conformance</module>
@@ -582,10 +582,10 @@
                   <target>
                     <property name="classes" value="${project.build.outputDirectory}"/>
                     <copy file="${maven.multiModuleProjectDirectory}/LICENSE" todir="${classes}/META-INF"/>
-                    <!-- AspectJ writes the folder into its classes, and lists them in the file system's order. -->
-                    <fail unless="neutralFolder" message="this profile needs a copy of the sources; use tools/release/run"/>
+                    <!-- AspectJ writes the directory into its classes, and lists them in the file system's order. -->
+                    <fail unless="neutralDirectory" message="this profile needs a copy of the sources; use tools/release/run"/>
                     <replace dir="${classes}" includes="**/aspects/*.class" encoding="ISO-8859-1"
-                             token="${maven.multiModuleProjectDirectory}" value="${neutralFolder}"/>
+                             token="${maven.multiModuleProjectDirectory}" value="${neutralDirectory}"/>
                     <move todir="${classes}" overwrite="true">
                       <fileset dir="${classes}" includes="META-INF/heddle/*.xml"/>
                       <globmapper from="*" to="*.unsorted"/>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>heddle-runner</artifactId>
   <name>Heddle: runner</name>
-  <description>Runs a search or existing tests, and verifies, minimizes, explains and saves their finds.</description>
+  <description>Runs a search or existing tests, and verifies, minimizes, explains and saves their failures.</description>
 
   <dependencies>
     <dependency>
@@ -38,7 +38,7 @@
       <groupId>org.scala-sbt</groupId>
       <artifactId>test-interface</artifactId>
     </dependency>
-    <!-- Provided: the frameworks are those on the class path of the tests. -->
+    <!-- Provided: the frameworks are those on the classpath of the tests. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-engine</artifactId>

@@ -83,7 +83,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The oldest supported Akka, on the older Scala, for the tests of loading: not on their class path. -->
+        <!-- The oldest supported Akka, on the older Scala, for the tests of loading: not on their classpath. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

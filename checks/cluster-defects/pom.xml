@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Has no parent, so that a copy of this folder builds without Heddle. -->
+  <!-- Has no parent, so that a copy of this directory builds without Heddle. -->
   <groupId>dev.heddle</groupId>
   <artifactId>heddle-example-cluster-defects</artifactId>
   <version>1</version>

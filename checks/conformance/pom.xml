@@ -61,7 +61,7 @@
       <artifactId>heddle-raft-invariants</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- RoundTripTest runs these examples from their folders, so they have to be built first. -->
+    <!-- RoundTripTest runs these examples from their directories, so they have to be built first. -->
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-example-cluster</artifactId>
@@ -168,7 +168,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The class path of the programs: the folder "akka" or "pekko", and "lib". -->
+        <!-- The classpath of the programs: the directory "akka" or "pekko", and "lib". -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

@@ -13,7 +13,7 @@
   <name>Heddle: example known bugs</name>
 
   <properties>
-    <test.tier>!story</test.tier>
+    <test.tier>!nightly</test.tier>
     <oldest.akka.version>2.6.0</oldest.akka.version>
     <middle.akka.version>2.6.14</middle.akka.version>
   </properties>
@@ -57,7 +57,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-story-files</artifactId>
+      <artifactId>heddle-explanation-files</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

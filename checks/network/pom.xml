@@ -13,7 +13,7 @@
   <name>Heddle: checks of the network</name>
   <!-- Not bundled in heddle.jar. Tested like a user's project. -->
   <properties>
-    <test.tier>!story</test.tier>
+    <test.tier>!nightly</test.tier>
     <pekko.version>1.1.5</pekko.version>
   </properties>
 
@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-story-files</artifactId>
+      <artifactId>heddle-explanation-files</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>

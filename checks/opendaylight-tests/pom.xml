@@ -4,7 +4,7 @@
   <groupId>com.example</groupId>
   <artifactId>opendaylight-raft-tests</artifactId>
   <version>1</version>
-  <!-- "mvn test" runs the released tests of OpenDaylight's Raft on the plain runtime. Nothing is compiled.
+  <!-- "mvn test" runs the released tests of OpenDaylight's Raft without Heddle. Nothing is compiled.
        The versions of the test libraries are those of that release. -->
 
   <properties>
@@ -20,7 +20,7 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- Contains Akka 2.6.21, so no other akka-actor may be on the class path. -->
+    <!-- Contains Akka 2.6.21, so no other akka-actor may be on the classpath. -->
     <dependency>
       <groupId>org.opendaylight.controller</groupId>
       <artifactId>sal-akka-raft</artifactId>

@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- Contains Akka 2.6.21, so no other Akka may be on the class path. -->
+    <!-- Contains Akka 2.6.21, so no other Akka may be on the classpath. -->
     <dependency>
       <groupId>org.opendaylight.controller</groupId>
       <artifactId>sal-akka-raft</artifactId>
@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-story-files</artifactId>
+      <artifactId>heddle-explanation-files</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -2,7 +2,7 @@
 
 printed_replay() { grep -o -m 1 "HEDDLE_SCHEDULE=.*${1:-}.*" "$log"; }
 
-# Prints the jars of a class path, except Heddle's own and sbt's test interface, which has only one release.
+# Prints the jars of a classpath, except Heddle's own and sbt's test interface, which has only one release.
 libraries() { tr : '\n' | grep '\.jar$' | grep -v '/dev/heddle/\|/test-interface-1.0.jar' | sed 's|.*/||' | sort; }
 
 check_maven_logging() {
@@ -81,8 +81,8 @@ check_gradle_guide() {
     expect 1 'gradle :vintage:heddleTest' 'flaky: VisitsTest#races' 'It passes if' '1 test completed, 1 failed'
     expect 1 "$(printed_replay)" 'fails in its saved schedule'
     local once='gradle :empty:heddleTest :vintage:heddleTest -Dheddle.executions=1'
-    expect 0 "$once" '1 test, in the fixed order: 1 passed'
-    expect 0 "$once" '1 test, in the fixed order: 1 passed' 'Reusing configuration cache'
+    expect 0 "$once" '1 test, in the default schedule: 1 passed'
+    expect 0 "$once" '1 test, in the default schedule: 1 passed' 'Reusing configuration cache'
     expect 1 'gradle :empty:heddleTest' 'no test ran in Heddle'
     expect 1 "HEDDLE_SEED=x $once" 'HEDDLE_SEED must be a number'
     expect 1 "$once -Pjunit=4.11" 'Unsupported version of junit'

@@ -1,14 +1,14 @@
-# The table of the ways in against the situations. A situation is a folder of tests, which each way in runs unchanged.
+# The table of the ways in against the situations. A situation is a directory of tests, which each way in runs unchanged.
 
 columns=(pass failure 'nothing ran' unsupported 'never came up' interrupted)
 declare -A cells
 table_rows=()
 
-# Each function below prepares the working folder, and sets these variables if their defaults in row do not fit:
+# Each function below prepares the working directory, and sets these variables if their defaults in row do not fit:
 #   tests, scenario   the commands that run the existing tests and the scenario NeverComesUp
 #   endless           the command that runs the existing tests for ten minutes
 #   codes             the expected exit codes, in the order of the columns
-#   results           the folder of the summary; empty if there is none
+#   results           the directory of the summary; empty if there is none
 #   nothing           the situations in which nothing runs
 
 maven_project() { with_release < "$here/table/pom.xml" > pom.xml; }

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Builds the site into docs/site/target/html, and checks its links. See README.md in this folder.
+// Builds the site into docs/site/target/html, and checks its links. See README.md in this directory.
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -48,7 +48,7 @@ function writeJavadoc() {
     'dependency:build-classpath', '-Dmdep.outputFile=target/class-path.txt'])
   const classPath = ['aspects/akka', 'aspects/pekko', 'services/kafka', 'services/postgres', 'tools/junit']
     .flatMap(module => [`${module}/target/classes`, read(`${module}/target/class-path.txt`)])
-  const files = API_SOURCES.flatMap(folder => filesBelow(folder, '.java'))
+  const files = API_SOURCES.flatMap(directory => filesBelow(directory, '.java'))
     .filter(file => API_PACKAGES.some(name => read(file).includes(`package dev.heddle${name};`)))
   run('javadoc', ['-quiet', '-notimestamp', '-Xdoclint:all,-missing', '-encoding', 'UTF-8', '-d', `${HTML}/api`,
     '-doctitle', 'Heddle API', '-windowtitle', 'Heddle API', '-header', `<a href="${base}">Heddle</a>`,

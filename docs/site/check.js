@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Checks the links, compiles the snippets and runs the commands of the documentation. See README.md in this folder.
+// Checks the links, compiles the snippets and runs the commands of the documentation. See README.md in this directory.
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
@@ -40,16 +40,16 @@ function write(file, text) {
   return file
 }
 
-/** Fills a folder with links to the entries of another folder. */
-function mirror(source, folder, except) {
-  fs.mkdirSync(folder, { recursive: true })
+/** Fills a directory with links to the entries of another directory. */
+function mirror(source, directory, except) {
+  fs.mkdirSync(directory, { recursive: true })
   for (const name of fs.existsSync(source) ? fs.readdirSync(source) : []) {
-    if (!except.includes(name)) fs.symlinkSync(path.join(source, name), path.join(folder, name))
+    if (!except.includes(name)) fs.symlinkSync(path.join(source, name), path.join(directory, name))
   }
-  return folder
+  return directory
 }
 
-/** Checks that the lines of a block occur in a text, in their order. An ellipsis stands for any text. */
+/** Checks that the lines of a block occur in a string, in their order. An ellipsis stands for any text. */
 function compare(block, text, source) {
   const squeeze = words => words.replace(/\x1b\[[\d;]*m/g, '').replace(/\s+/g, ' ').trim()
   let rest = squeeze(text)
@@ -108,7 +108,7 @@ function compile(blocks) {
 }
 
 /** Runs a block, of which only the last command may fail, and returns its output. */
-function run({ place, text, attributes }, folder) {
+function run({ place, text, attributes }, directory) {
   const expected = Number(attributes.exit ?? 0)
   // A search that finds nothing would use its whole budget.
   const script = expected === 0
@@ -116,7 +116,7 @@ function run({ place, text, attributes }, folder) {
     : `trap 'exit 99' ERR\n${text.replace(/(.*\\\n)*.*\n$/, 'trap - ERR\n$&')}`
   const start = Date.now()
   const { status, stdout, error } = spawnSync('bash', ['-e', '-o', 'pipefail', '-c', `exec 2>&1\n${script}`], {
-    cwd: folder, encoding: 'utf8', input: '', timeout: COMMAND_TIMEOUT_MILLIS, maxBuffer: Infinity,
+    cwd: directory, encoding: 'utf8', input: '', timeout: COMMAND_TIMEOUT_MILLIS, maxBuffer: Infinity,
     env: {
       ...process.env,
       PATH: `${root}:${process.env.PATH}`,
@@ -125,25 +125,25 @@ function run({ place, text, attributes }, folder) {
   })
   counts.run++
   console.log(`${place}: ran for ${Math.round((Date.now() - start) / 1000)} s`)
-  if (error) fail(place, `cannot run the block in ${folder}: ${error.message}\n${stdout ?? ''}`)
+  if (error) fail(place, `cannot run the block in ${directory}: ${error.message}\n${stdout ?? ''}`)
   else if (status !== expected) fail(place, `exit code ${status} instead of ${expected}\n${stdout}`)
   return stdout ?? ''
 }
 
-/** Follows a page as a reader would, in a folder that looks like the checkout. */
+/** Follows a page as a reader would, in a directory that looks like the checkout. */
 function follow(page) {
   const home = mirror(root, fs.mkdtempSync(path.join(work, 'page-')), ['.mvn', 'runs', 'target'])
   fs.cpSync(path.join(root, 'docs/site/projects'), home, { recursive: true })
   let output = ''
   for (const block of blocksOf(page)) {
     const { file, slow, skip, from, installs } = block.attributes
-    const folder = block.attributes.in ?? '.'
-    if (file && fs.existsSync(path.join(root, path.join(folder, file).split('/')[0]))) {
-      fail(block.place, `'${file}' would change the checkout; add in=FOLDER`)
+    const directory = block.attributes.in ?? '.'
+    if (file && fs.existsSync(path.join(root, path.join(directory, file).split('/')[0]))) {
+      fail(block.place, `'${file}' would change the checkout; add in=DIRECTORY`)
     } else if (file) {
-      write(path.join(home, folder, file), block.text)
+      write(path.join(home, directory, file), block.text)
     } else if (block.language === 'sh' && !skip && !from && !installs) {
-      output = slow && !options.all ? null : run(block, path.join(home, folder))
+      output = slow && !options.all ? null : run(block, path.join(home, directory))
       if (output === null) counts['not run']++
     } else if (block.attributes.output && output !== null) {
       compare(block, output, `the output:\n${output}`)

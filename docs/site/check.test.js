@@ -27,9 +27,9 @@ const MISTAKES = [
 ]
 
 test('the check notices each kind of mistake', context => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'heddle-page-'))
-  context.after(() => fs.rmSync(folder, { recursive: true }))
-  const page = path.join(folder, 'page.md')
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'heddle-page-'))
+  context.after(() => fs.rmSync(directory, { recursive: true }))
+  const page = path.join(directory, 'page.md')
   fs.writeFileSync(page, MISTAKES.map(([markdown]) => markdown).join('\n\n'))
 
   const { status, stdout } = spawnSync(path.join(root, 'docs/site/check.js'), [page], { encoding: 'utf8' })

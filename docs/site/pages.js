@@ -10,12 +10,12 @@ const ATTRIBUTE = /([^\s=]+)(?:="([^"]*)"|=(\S+))?/g
 
 export const read = file => fs.readFileSync(path.resolve(root, file), 'utf8')
 
-/** Returns the files below a folder whose names end with the suffix, without hidden and built ones. */
-export function filesBelow(folder, suffix) {
-  return fs.readdirSync(path.resolve(root, folder), { withFileTypes: true })
+/** Returns the files below a directory whose names end with the suffix, without hidden and built ones. */
+export function filesBelow(directory, suffix) {
+  return fs.readdirSync(path.resolve(root, directory), { withFileTypes: true })
     .filter(entry => !/^(\..*|target|build|runs|node_modules)$/.test(entry.name))
     .flatMap(entry => {
-      const file = path.join(folder, entry.name)
+      const file = path.join(directory, entry.name)
       return entry.isDirectory() ? filesBelow(file, suffix) : file.endsWith(suffix) ? [file] : []
     })
     .sort()

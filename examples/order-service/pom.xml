@@ -91,7 +91,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-story-files</artifactId>
+      <artifactId>heddle-explanation-files</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -138,7 +138,7 @@
     <profile>
       <id>checks</id>
       <properties>
-        <test.tier>!story</test.tier>
+        <test.tier>!nightly</test.tier>
       </properties>
     </profile>
   </profiles>

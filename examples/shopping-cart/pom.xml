@@ -35,7 +35,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-story-files</artifactId>
+      <artifactId>heddle-explanation-files</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

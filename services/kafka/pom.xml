@@ -18,7 +18,7 @@
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-junit</artifactId>
     </dependency>
-    <!-- Provided: the brokers get a class path of their own. Kafka.VERSION names the same release. -->
+    <!-- Provided: the brokers get a classpath of their own. Kafka.VERSION names the same release. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-story-files</artifactId>
+      <artifactId>heddle-explanation-files</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

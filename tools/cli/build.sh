@@ -2,7 +2,7 @@
 # Builds the checkout if its sources are newer than heddle.jar, and sets the variable "jar". A release lacks this file.
 # The script ./heddle sources it, and provides the function "fail" and the variables "root", "java_home" and "need".
 #
-# The folder .heddle/ keeps the time and the log of the last build. It may be removed at any time.
+# The directory .heddle/ keeps the time and the log of the last build. It may be removed at any time.
 
 jar=$root/tools/cli/target/heddle.jar
 # Only --join needs the module with Hazelcast.
@@ -61,7 +61,7 @@ is_unfinished() {
     [ -f "$built.new" ] && [ -z "$(find "$built" -newer "$built.new" 2>/dev/null)" ]
 }
 
-# Checks the timestamps of folders too, to detect deleted files.
+# Checks the timestamps of directories too, to detect deleted files.
 is_stale() {
     ! is_unfinished || return 0
     [ -f "$last" ] && [ -z "$(find "$jar" -newer "$last")" ] || return 0

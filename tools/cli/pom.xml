@@ -14,7 +14,7 @@
   <description>Heddle's command line, which the Maven plugin also runs.</description>
 
   <properties>
-    <!-- The folder with the jars that are nested in heddle.jar; see BundledJars. -->
+    <!-- The directory with the jars that are nested in heddle.jar; see BundledJars. -->
     <bundled>${project.build.directory}/bundled</bundled>
     <root>${project.basedir}/../..</root>
   </properties>
@@ -122,7 +122,7 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-story-files</artifactId>
+      <artifactId>heddle-explanation-files</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>heddle-gradle-plugin</artifactId>
   <name>Heddle: Gradle plugin</name>
-  <description>Adds the task heddleTest, which runs existing tests in many orders.</description>
+  <description>Adds the task heddleTest, which runs existing tests in many schedules.</description>
 
   <dependencies>
     <!-- This jar has 150 MB, which is why only the profile "gradle" builds this module. -->

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>heddle-join</artifactId>
-  <name>Heddle: one campaign on several machines</name>
+  <name>Heddle: one search on several machines</name>
   <description>Shares a search among machines, through Hazelcast.</description>
 
   <dependencies>

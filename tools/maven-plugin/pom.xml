@@ -24,7 +24,7 @@
   </properties>
 
   <dependencies>
-    <!-- Runs in a separate JVM. With its dependencies it is the class path of that JVM. -->
+    <!-- Runs in a separate JVM. With its dependencies it is the classpath of that JVM. -->
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-cli</artifactId>

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Reads and writes Maven repositories for the scripts beside this file. A repository is a folder or a URL.
+# Reads and writes Maven repositories for the scripts beside this file. A repository is a directory or a URL.
 
 fail() {
     printf 'release: %s\n' "$1" >&2
@@ -39,7 +39,7 @@ upload() { # repository, path, local file
 }
 
 # Prints the published versions of an artifact.
-versions() { # repository, the artifact's folder
+versions() { # repository, the artifact's directory
     if download "$1" "$2/maven-metadata.xml" "${work:?}/versions.xml"; then
         tr '<' '\n' < "$work/versions.xml" | sed -n 's/^version>//p'
     fi
@@ -48,7 +48,7 @@ versions() { # repository, the artifact's folder
 # Sorts versions, so that 1.0.0-RC1 comes before 1.0.0.
 sort_versions() { sed '/^$/d; s/-/~/' | sort -V -u | tr '~' -; }
 
-# Copies a tool into the folder $work, from the repositories that the user's Maven knows.
+# Copies a tool into the directory $work, from the repositories that the user's Maven knows.
 fetch_tool() { # coordinates
     (cd "$work" && mvn -B -q -Dstyle.color=never org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy \
         -Dartifact="$1" -DoutputDirectory=. > fetch.log 2>&1) || fail "cannot fetch $1: $(head -n 3 "$work/fetch.log")"

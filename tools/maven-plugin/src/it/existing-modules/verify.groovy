@@ -1,5 +1,5 @@
 def log = new File(basedir, 'build.log').text
-assert log.contains('all modules: 3 tests, 30 orders each: 1 flaky, 2 passed')
+assert log.contains('all modules: 3 tests, 30 schedules each: 1 flaky, 2 passed')
 assert log =~ /racy \.+ FAILURE/
 assert log =~ /named \.+ SUCCESS/
 assert log =~ /replay it with: .*-Dheddle.schedule=target.heddle.test/

@@ -20,7 +20,7 @@ says second, '1 failure; see above, and the reports in target/heddle-reports'
 def third = log.substring(log.lastIndexOf('Building finds'))
 says third, name + ': nothing-oversold violated by warehouse: warehouse has left=-1'
 says third, 'left from 0 to -1'
-// It tells of it what the goal fuzz told of its find, and where it can be looked at.
+// It tells of it what the goal fuzz told of its failure, and where it can be looked at.
 says third, 'It passes if'
 says third, 'replay it alone:'
 says third, 'look at it: target/heddle/ShopScenario-nothing-oversold-1.schedule.html'

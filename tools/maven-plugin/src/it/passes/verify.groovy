@@ -17,7 +17,7 @@ assert !order.contains(-1) && order == order.sort(false)
 if (log.readLines().any { it.startsWith('[') && it.contains('sun.misc.Unsafe') }) {
     throw new AssertionError('a warning of the JDK is in the log')
 }
-// Any command runs with the project's class path.
+// Any command runs with the project's classpath.
 assert log.substring(log.indexOf(':run (default-cli)')).contains('com.example.GlassScenario')
 // The tests have no provider for SLF4J, and Heddle does not need one.
 assert !log.contains('SLF4J')

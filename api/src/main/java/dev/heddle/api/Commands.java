@@ -6,7 +6,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that clients send. Each command is a text in schedules and a message to an actor. */
+/** The commands that clients send. Each command is a string in schedules and a message to an actor. */
 public interface Commands {
     /** A function that creates a command, for {@link Scenario#clientsSend}. */
     @FunctionalInterface

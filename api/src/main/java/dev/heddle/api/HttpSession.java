@@ -13,7 +13,7 @@ public interface HttpSession {
     /** Sets a header for all later requests, and returns this client. */
     HttpSession header(String name, String value);
 
-    /** Sets the virtual time for which a connect or a read waits, and returns this client; 30 seconds by default. */
+    /** Sets the simulated time for which a connect or a read waits, and returns this client; 30 seconds by default. */
     HttpSession timeout(Duration limit);
 
     /**

@@ -169,12 +169,12 @@ public sealed interface Scenario permits ScenarioBuilder {
     /**
      * Holds back commands and faults until a condition is true for the first time, such as the election of a leader.
      * The limits of an execution count from that moment. An execution ends if the condition is still false after ten
-     * minutes of virtual time. The conditions of several calls must hold at the same time.
+     * minutes of simulated time. The conditions of several calls must hold at the same time.
      */
     Scenario readyWhen(Predicate<States> condition);
 
     /**
-     * Sets the virtual time of an execution, from the moment at which the system is ready until the recovery phase. By
+     * Sets the simulated time of an execution, from the moment at which the system is ready until the recovery phase. By
      * default, processes run for 90 seconds, and actors for 500 deliveries. Needs simulated time.
      *
      * @throws IllegalArgumentException unless the time lies between 1 ms and 365 days
@@ -217,7 +217,7 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario corruptions(Function<Object, List<Object>> value);
 
     /**
-     * Sets the virtual time that the system needs to recover once faults have stopped. One execution in ten then has a
+     * Sets the simulated time that the system needs to recover once faults have stopped. One execution in ten then has a
      * recovery phase of this length: no fault happens, and everything is delivered in order. Invariants like {@code
      * no-progress} are checked there. The recovery phase is longer if a property has a later deadline.
      *

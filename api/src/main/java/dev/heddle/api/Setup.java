@@ -43,7 +43,7 @@ public interface Setup {
     boolean bug(String id, String summary, Map<String, String> options, List<String> needs);
 
     /**
-     * Declares an option of the scenario. Returns its value, an empty text if it is given without a value, or null if
+     * Declares an option of the scenario. Returns its value, an empty string if it is given without a value, or null if
      * it is not given.
      *
      * @param name the name on the command line, as in {@code --target-option retries=3}

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 final class DeadlockDetector {
     /**
-     * The virtual time for which a pool has to be stuck before it is reported. The delay is needed because something
+     * The simulated time for which a pool has to be stuck before it is reported. The delay is needed because something
      * other than the pool's own work may still wake its threads.
      */
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -172,7 +172,7 @@ final class DeadlockDetector {
         }
 
         /**
-         * Reports the pool, or waits again if an answer may still come. A fault can delay an answer for any time, and
+         * Reports the pool, or waits again if a reply may still come. A fault can delay a reply for any time, and
          * so can asynchronous time while anything is pending.
          */
         @Override

@@ -28,7 +28,7 @@ final class Frames {
 
     private Frames() {}
 
-    /** Returns the innermost place in the application, as {@code " (at Shop.buy(Shop.java:12))"}, or an empty text. */
+    /** Returns the innermost place in the application, as {@code " (at Shop.buy(Shop.java:12))"}, or an empty string. */
     static String caller() {
         List<String> frames = ofApplication(Thread.currentThread());
         return frames.isEmpty() ? "" : " (at " + frames.get(0) + ")";
@@ -68,7 +68,7 @@ final class Frames {
         return new DataRace.Side(thread.owner().name(), action, context, elementsOfApplication(real).toList());
     }
 
-    /** Returns the innermost place of the application in a stack, or else that of a library, or an empty text. */
+    /** Returns the innermost place of the application in a stack, or else that of a library, or an empty string. */
     static String origin(Throwable created, Predicate<String> isApplication) {
         return own(created.getStackTrace())
                 .min(Comparator.comparing(frame -> !isApplication.test(frame.getClassName())))
@@ -113,7 +113,7 @@ final class Frames {
     }
 
     /**
-     * Returns the line of the branch that is being noted, or an empty text if the branch is in a constructor, a getter
+     * Returns the line of the branch that is being noted, or an empty string if the branch is in a constructor, a getter
      * or a method such as {@code equals}.
      */
     static String placeOfBranch() {

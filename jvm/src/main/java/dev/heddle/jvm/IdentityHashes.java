@@ -92,7 +92,7 @@ public final class IdentityHashes {
 
     /**
      * Returns an observer's text of an object, with a constant instead of the hash. Some texts are created only when an
-     * execution is recorded, so creating a text must not use up a hash.
+     * execution is recorded, so creating a string must not use up a hash.
      */
     @Intercept.Body(value = "java.lang.Object.toString", when = "isObserving")
     public static String textWithoutHash(Object object) {

@@ -179,7 +179,7 @@ public final class Instructions {
         }
     }
 
-    /** Called at a place that shows whether a waiting loop has advanced. */
+    /** Called at a source location that shows whether a waiting loop has advanced. */
     public static void pass(int place) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {

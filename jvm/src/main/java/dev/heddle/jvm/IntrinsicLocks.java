@@ -7,7 +7,7 @@ import java.util.List;
  * The locks of {@code synchronized}.
  *
  * <p>The real locks are still taken. A lock matters only while its holder is suspended: another thread must then wait
- * in virtual time, before it reaches the real lock. So the locks of a thread are looked up when it is suspended, and
+ * in simulated time, before it reaches the real lock. So the locks of a thread are looked up when it is suspended, and
  * releasing a lock needs no interception.
  */
 final class IntrinsicLocks {

@@ -105,7 +105,7 @@ final class SharedAccesses {
         }
     }
 
-    /** Tells stories of a call, if its receiver is a concurrent collection. */
+    /** Tells explanations of a call, if its receiver is a concurrent collection. */
     void noteConcurrentCall(SimulatedThread thread, Object receiver, String method, Object key, String place) {
         if (isNoted(thread) && isConcurrent(receiver) && !(receiver instanceof Iterator)) {
             SimulatedJvm.runOutside(() -> notes.access(new Access.OfCall(receiver, receiver, method, key),

@@ -137,7 +137,7 @@ public final class SimulatedJvm {
                 ChronoUnit.NANOS.between(Instant.EPOCH, world.beginsAt(preferred).instant()) - World.EPOCH_NANOS;
     }
 
-    /** Returns the loader of the class path under test. */
+    /** Returns the loader of the classpath under test. */
     public ClassLoader loader() {
         return loader;
     }
@@ -302,7 +302,7 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Makes a choice that a JVM leaves open. The result is 0 in the fixed order of tests, and in half of all other
+     * Makes a choice that a JVM leaves open. The result is 0 in the default schedule of tests, and in half of all other
      * executions, because that is the choice that a real JVM usually makes.
      *
      * @param occasion a number that differs between the choices of an execution

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  * {@linkplain SimulatedJvm#background background}.
  */
 public final class SimulatedProcess {
-    /** The virtual time within which a missing peer has to appear; see {@link #expectPeer}. */
+    /** The simulated time within which a missing peer has to appear; see {@link #expectPeer}. */
     private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(30);
     final SimulatedJvm jvm;
     final ApplicationThreads threads;
@@ -195,7 +195,7 @@ public final class SimulatedProcess {
         return loader;
     }
 
-    /** Gives the process a class path of its own, before any of its code runs. */
+    /** Gives the process a classpath of its own, before any of its code runs. */
     public void loadsFrom(ClassLoader own) {
         loader = own;
     }
@@ -409,7 +409,7 @@ public final class SimulatedProcess {
         return known;
     }
 
-    /** Returns the virtual time since the start of the process, or 0 for the background process. */
+    /** Returns the simulated time since the start of the process, or 0 for the background process. */
     public long uptimeNanos() {
         return node == null ? 0 : jvm.port.nowNanos() - startNanos;
     }

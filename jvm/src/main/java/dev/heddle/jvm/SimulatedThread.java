@@ -224,7 +224,7 @@ public final class SimulatedThread {
      * Suspends the calling thread, which is this thread, until it is woken or the time is over. May return early if it
      * is {@link State#PARKED}.
      *
-     * @param nanos the longest wait in virtual time, or {@link #FOREVER}
+     * @param nanos the longest wait in simulated time, or {@link #FOREVER}
      */
     void await(State why, long nanos) {
         SimulatedJvm jvm = process.jvm;

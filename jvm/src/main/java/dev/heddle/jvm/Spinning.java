@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The detector of busy waiting. It charges a thread virtual time for the rounds of a loop, so that a loop which waits
+ * The detector of busy waiting. It charges a thread simulated time for the rounds of a loop, so that a loop which waits
  * for the clock or for another thread ends by itself. The charges are at most ten times what the operations take on a
  * real machine, apart from the first pauses of {@link #giveWay}.
  */
@@ -38,7 +38,7 @@ final class Spinning {
     private static final long LONGEST_PAUSE_NANOS = 100_000_000;
 
     /**
-     * The virtual time that the loop of a handler or task may take, as a multiple of its limit of CPU time. A thread of
+     * The simulated time that the loop of a handler or task may take, as a multiple of its limit of CPU time. A thread of
      * the application may poll forever.
      */
     private static final int LIMIT_FACTOR = 6;
@@ -107,7 +107,7 @@ final class Spinning {
         return pausing;
     }
 
-    /** Records that the thread passes a place of a loop. Only the lowest six bits of its number count. */
+    /** Records that the thread passes a source location of a loop. Only the lowest six bits of its number count. */
     void pass(int place) {
         if (2 * owedNanos >= lastPauseNanos) {
             placesLater |= 1L << place;
@@ -214,7 +214,7 @@ final class Spinning {
         if (thread.pool != null && pausedNanos >= limitNanos) {
             throw thread.refuse(
                     "has been running in a loop for " + TimeUnit.NANOSECONDS.toSeconds(limitNanos)
-                            + " s of virtual time",
+                            + " s of simulated time",
                     "end the loop, or let it wait with a sleep, a lock or a queue; if it only needs more time, start"
                             + " the JVM with -D" + Watchdog.PROPERTY + "=60s",
                     true);

@@ -25,7 +25,7 @@ public final class WaitCalls {
     private WaitCalls() {}
 
     /**
-     * Parks a simulated thread in virtual time, and any other thread in real time.
+     * Parks a simulated thread in simulated time, and any other thread in real time.
      *
      * @param time a deadline in milliseconds if it is absolute, otherwise nanoseconds or 0 for no limit
      */
@@ -198,7 +198,7 @@ public final class WaitCalls {
         sleep(millis, 0);
     }
 
-    /** Sleeps in virtual time. Returns at once if the caller is an observer. */
+    /** Sleeps in simulated time. Returns at once if the caller is an observer. */
     @Intercept.Call("java.lang.Thread.sleep")
     public static void sleep(long millis, int nanos) throws InterruptedException {
         Carrier carrier = Carrier.current();

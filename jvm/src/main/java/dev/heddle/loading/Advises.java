@@ -4,8 +4,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
- * The classes in which a piece of advice applies. Only these classes are woven. If their library is on the class path
- * and the advice does not apply, the class path is refused, because the simulation would be incomplete.
+ * The classes in which a piece of advice applies. Only these classes are woven. If their library is on the classpath
+ * and the advice does not apply, the classpath is refused, because the simulation would be incomplete.
  */
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Advises {
@@ -27,6 +27,6 @@ public @interface Advises {
     /** A prefix of class names. The advice also applies in each Scala object there that has an atomic number. */
     String countersIn() default "";
 
-    /** True if a class path is usable without the advice, for example because the advice only saves time. */
+    /** True if a classpath is usable without the advice, for example because the advice only saves time. */
     boolean optional() default false;
 }

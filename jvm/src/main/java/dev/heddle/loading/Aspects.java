@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * The aspects to weave with, which the parent loader provides.
  *
  * @param names the aspects' class names
- * @param locations the jars or folders that hold the aspects
+ * @param locations the jars or directories that hold the aspects
  */
 record Aspects(List<String> names, List<Path> locations, JoinPoints joinPoints) {
 

@@ -14,16 +14,16 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The jars that are nested in {@code heddle.jar}, in folders below {@code META-INF/heddle/jars}. Classes can only be
- * loaded from files, so the jars are unpacked into the cache, or into a temporary folder if there is no usable cache.
+ * The jars that are nested in {@code heddle.jar}, in directories below {@code META-INF/heddle/jars}. Classes can only be
+ * loaded from files, so the jars are unpacked into the cache, or into a temporary directory if there is no usable cache.
  */
 public final class BundledJars {
-    /** The folder with akka-actor and its dependencies. */
+    /** The directory with akka-actor and its dependencies. */
     public static final String AKKA = "akka";
 
     private static final String ROOT = "META-INF/heddle/jars/";
 
-    /** The folder that replaces the cache in this process, or null if none was needed yet. */
+    /** The directory that replaces the cache in this process, or null if none was needed yet. */
     private static Path temporary;
 
     private BundledJars() {}
@@ -38,13 +38,13 @@ public final class BundledJars {
     }
 
     /**
-     * Returns the jars of the given folders as files, sorted by name. Returns none if there are no nested jars.
+     * Returns the jars of the given directories as files, sorted by name. Returns none if there are no nested jars.
      *
      * @throws LoadingException if the jars cannot be written
      */
-    public static List<Path> unpack(String... folders) {
+    public static List<Path> unpack(String... directories) {
         Path outer = location();
-        return outer == null ? List.of() : unpack(outer, CacheFolder.ofUser(), folders);
+        return outer == null ? List.of() : unpack(outer, CacheDirectory.ofUser(), directories);
     }
 
     /** Returns a jar that is a resource of Heddle as a file. */
@@ -52,24 +52,24 @@ public final class BundledJars {
         Path outer = Resources.location(BundledJars.class.getClassLoader(), resource);
         return Files.isDirectory(outer)
                 ? outer.resolve(resource)
-                : unpack(outer, CacheFolder.ofUser(), List.of(resource)).get(0);
+                : unpack(outer, CacheDirectory.ofUser(), List.of(resource)).get(0);
     }
 
     /**
-     * Returns the jars with Akka or Pekko that are nested in the jars of a class path, as files. An application like
+     * Returns the jars with Akka or Pekko that are nested in the jars of a classpath, as files. An application like
      * Flink unpacks such a jar itself, for a class loader of its own.
      */
     static List<Path> libraryNestedIn(ClassPath classPath) {
         return classPath.entries().stream().filter(ClassPathEntry.Jar.class::isInstance)
                 .filter(outer -> !outer.path().getFileName().toString().startsWith("heddle-resolver"))
-                .flatMap(outer -> unpack(outer.path(), CacheFolder.ofUser(), List.of("")).stream())
+                .flatMap(outer -> unpack(outer.path(), CacheDirectory.ofUser(), List.of("")).stream())
                 .filter(jar -> Library.on(List.of(jar)) != null)
                 .toList();
     }
 
-    /** @param cache the folder to unpack into, or null to use the temporary folder */
-    static List<Path> unpack(Path outer, Path cache, String... folders) {
-        return unpack(outer, cache, Stream.of(folders).map(folder -> ROOT + folder + "/").toList());
+    /** @param cache the directory to unpack into, or null to use the temporary directory */
+    static List<Path> unpack(Path outer, Path cache, String... directories) {
+        return unpack(outer, cache, Stream.of(directories).map(directory -> ROOT + directory + "/").toList());
     }
 
     /** Returns the nested jars whose paths have one of the prefixes, as files. */
@@ -85,7 +85,7 @@ public final class BundledJars {
             return unpacked;
         } catch (IOException e) {
             throw new LoadingException("cannot unpack the bundled jars: " + e.getMessage()
-                    + "; set " + CacheFolder.VARIABLE + " to a folder that can be written", e);
+                    + "; set " + CacheDirectory.VARIABLE + " to a directory that can be written", e);
         }
     }
 
@@ -94,15 +94,15 @@ public final class BundledJars {
         String name = entry.getName();
         String key = name.substring(name.lastIndexOf('/') + 1, name.lastIndexOf('.'))
                 + "-" + Long.toHexString(entry.getCrc());
-        Path cached = CacheFolder.jar(cache, key);
+        Path cached = CacheDirectory.jar(cache, key);
         if (cached != null) {
             try {
                 return copy(zip, entry, cached);
             } catch (IOException unusable) {
-                // The cache is full or read-only, so the temporary folder is tried.
+                // The cache is full or read-only, so the temporary directory is tried.
             }
         }
-        Path file = temporaryFolder().resolve(key + ".jar");
+        Path file = temporaryDirectory().resolve(key + ".jar");
         file.toFile().deleteOnExit();
         return copy(zip, entry, file);
     }
@@ -117,7 +117,7 @@ public final class BundledJars {
         return file;
     }
 
-    private static Path temporaryFolder() throws IOException {
+    private static Path temporaryDirectory() throws IOException {
         if (temporary == null) {
             temporary = Files.createTempDirectory("heddle-jars-");
             temporary.toFile().deleteOnExit();

@@ -28,11 +28,11 @@ final class Checksum {
         return add(bytes.length);
     }
 
-    /** Adds the content of a jar, or the names and contents of a folder's classes. */
+    /** Adds the content of a jar, or the names and contents of a directory's classes. */
     Checksum add(ClassPathEntry entry) {
-        if (entry instanceof ClassPathEntry.Folder folder) {
-            folder.content().forEach((name, bytes) -> add(name).add(bytes));
-            return add("end of folder");
+        if (entry instanceof ClassPathEntry.Directory directory) {
+            directory.content().forEach((name, bytes) -> add(name).add(bytes));
+            return add("end of directory");
         }
         return add(entry.path());
     }

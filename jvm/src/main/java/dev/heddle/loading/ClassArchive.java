@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
- * The woven classes of one jar or folder, kept in one file between runs. A class may have several versions, which were
- * woven on different class paths.
+ * The woven classes of one jar or directory, kept in one file between runs. A class may have several versions, which were
+ * woven on different classpaths.
  *
  * <p>Each class is appended as soon as it is known, by a single write with a checksum. So several processes can use the
  * file at once without a lock, and a process may end at any moment. A file with damaged, repeated or outdated records

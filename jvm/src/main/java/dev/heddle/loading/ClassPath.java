@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.stream.Stream;
 
-/** An ordered list of folders and jars, kept open, in which classes and resources are looked up. */
+/** An ordered list of directories and jars, kept open, in which classes and resources are looked up. */
 final class ClassPath implements AutoCloseable {
 
     private final List<ClassPathEntry> entries;
@@ -27,14 +27,14 @@ final class ClassPath implements AutoCloseable {
         this.entries = entries;
     }
 
-    /** Opens folders and jars, and the jars that their manifests add; Heddle's own distribution is left out. */
+    /** Opens directories and jars, and the jars that their manifests add; Heddle's own distribution is left out. */
     static ClassPath open(List<Path> paths) {
         List<ClassPathEntry> entries = new ArrayList<>();
         Set<Path> seen = new LinkedHashSet<>();
         Deque<Path> todo = new ArrayDeque<>();
         try {
             for (Path path : paths) {
-                requireUsable(path, "class path");
+                requireUsable(path, "classpath");
                 todo.add(path);
                 while (!todo.isEmpty()) {
                     Path next = todo.poll().toAbsolutePath().normalize();
@@ -56,7 +56,7 @@ final class ClassPath implements AutoCloseable {
         return new ClassPath(entries);
     }
 
-    /** Returns this class path followed by more folders and jars. Closing the result closes all of them. */
+    /** Returns this classpath followed by more directories and jars. Closing the result closes all of them. */
     ClassPath followedBy(List<Path> paths) {
         return new ClassPath(Stream.concat(entries.stream(), open(paths).entries.stream()).toList());
     }
@@ -71,7 +71,7 @@ final class ClassPath implements AutoCloseable {
                     + "); correct the path, or build the project first");
         }
         if (!Files.isDirectory(path) && !ClassPathEntry.looksLikeZip(path)) {
-            throw new LoadingException(source + ": '" + path + "' is neither a folder of classes nor a jar; "
+            throw new LoadingException(source + ": '" + path + "' is neither a directory of classes nor a jar; "
                     + "separate entries with '" + File.pathSeparator + "'");
         }
     }
@@ -98,7 +98,7 @@ final class ClassPath implements AutoCloseable {
 
     void requireOpen(String resource) {
         if (closed) {
-            throw new IllegalStateException("cannot load " + resource + ": the class path is closed");
+            throw new IllegalStateException("cannot load " + resource + ": the classpath is closed");
         }
     }
 

@@ -20,17 +20,17 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** One folder or jar of a class path. */
+/** One directory or jar of a classpath. */
 sealed interface ClassPathEntry extends AutoCloseable {
 
     static ClassPathEntry open(Path path) {
         if (Files.isDirectory(path)) {
-            return Folder.open(path);
+            return Directory.open(path);
         }
         try {
             return new Jar(path, new JarFile(path.toFile(), false, ZipFile.OPEN_READ, Runtime.version()));
         } catch (IOException e) {
-            throw new LoadingException("class path: the jar '" + path + "' cannot be read (" + e.getMessage()
+            throw new LoadingException("classpath: the jar '" + path + "' cannot be read (" + e.getMessage()
                     + "); build or download it again", e);
         }
     }
@@ -71,18 +71,18 @@ sealed interface ClassPathEntry extends AutoCloseable {
     @Override
     void close();
 
-    /** A folder. Its classes are read when it is opened, so that a later build cannot mix old and new classes. */
-    record Folder(Path path, SortedMap<String, byte[]> content) implements ClassPathEntry {
+    /** A directory. Its classes are read when it is opened, so that a later build cannot mix old and new classes. */
+    record Directory(Path path, SortedMap<String, byte[]> content) implements ClassPathEntry {
 
-        static Folder open(Path path) {
+        static Directory open(Path path) {
             try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
                 SortedMap<String, byte[]> content = new TreeMap<>();
                 for (Path file : files.filter(file -> isClass(file.toString())).toList()) {
                     content.put(path.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
                 }
-                return new Folder(path, content);
+                return new Directory(path, content);
             } catch (IOException | UncheckedIOException e) {
-                throw new LoadingException("class path: cannot read the folder '" + path + "': " + e.getMessage(), e);
+                throw new LoadingException("classpath: cannot read the directory '" + path + "': " + e.getMessage(), e);
             }
         }
 
@@ -91,7 +91,7 @@ sealed interface ClassPathEntry extends AutoCloseable {
             if (isClass(resource)) {
                 return content.containsKey(resource);
             }
-            // A package is a resource too: scanners of the class path, such as Spring's, begin with its folders.
+            // A package is a resource too: scanners of the classpath, such as Spring's, begin with its directories.
             Path file = path.resolve(resource);
             return file.startsWith(path) && Files.exists(file);
         }

@@ -29,7 +29,7 @@ final class ClassWeaver {
     final ClassRewriter rewriter;
 
     /**
-     * AspectJ's weaver for one jar or folder. AspectJ asks for each type only once, so a woven class must count as
+     * AspectJ's weaver for one jar or directory. AspectJ asks for each type only once, so a woven class must count as
      * depending on all types that its weaver has asked for so far. If jars shared a weaver, the classes of one jar
      * would depend on unrelated jars.
      */
@@ -53,7 +53,7 @@ final class ClassWeaver {
                 }
             } catch (RuntimeException e) {
                 throw new LoadingException("cannot weave " + name + ": " + e.getMessage()
-                        + "; leave its jar off the class path if the test does not need it, or report this", e);
+                        + "; leave its jar off the classpath if the test does not need it, or report this", e);
             }
             results.putAll(generated);
             dependencies.addAll(lookedUp);
@@ -79,7 +79,7 @@ final class ClassWeaver {
      * Weaves and rewrites a class.
      *
      * @param name the name with dots
-     * @param source the jar or folder that holds the class
+     * @param source the jar or directory that holds the class
      */
     WovenClass prepare(String name, Object source, byte[] bytes) {
         int needed = ClassFile.javaVersion(bytes);

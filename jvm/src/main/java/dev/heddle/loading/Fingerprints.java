@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The checksums of what the weaver finds when it looks up classes on a class path. Thread-safe.
+ * The checksums of what the weaver finds when it looks up classes on a classpath. Thread-safe.
  *
- * <p>The fingerprint of a class is the checksum of the whole jar or folder that holds it. This needs no class to be
+ * <p>The fingerprint of a class is the checksum of the whole jar or directory that holds it. This needs no class to be
  * read, and also covers the {@linkplain Scopes scope} of the class, which depends on the other classes in its jar.
  */
 final class Fingerprints {
@@ -25,7 +25,7 @@ final class Fingerprints {
         this.scopes = scopes;
         this.classPath = classPath;
         this.classBytes = classBytes;
-        // Read the jars at once: a later build may replace a file, while the class path still has the old one open.
+        // Read the jars at once: a later build may replace a file, while the classpath still has the old one open.
         classPath.entries().forEach(entry -> ofEntries.put(entry, new Checksum().add(entry).value()));
     }
 

@@ -89,7 +89,7 @@ final class JoinPoints {
     }
 
     /**
-     * Checks that all advice for the libraries on a class path applies.
+     * Checks that all advice for the libraries on a classpath applies.
      *
      * @param woven returns the woven bytes of a class by its name with slashes
      * @throws LoadingException if some advice does not apply
@@ -112,14 +112,14 @@ final class JoinPoints {
         }
     }
 
-    /** Returns a class that shows that the advice is needed on a class path, or null. */
+    /** Returns a class that shows that the advice is needed on a classpath, or null. */
     private static String neighbor(JoinPoint point, NavigableSet<String> names) {
         if (point.ifPresent != null) {
             return names.contains(point.ifPresent) ? point.ifPresent : null;
         }
-        String folder = point.type.substring(0, point.type.lastIndexOf('/') + 1);
-        return names.tailSet(folder).stream().takeWhile(name -> name.startsWith(folder))
-                .filter(name -> name.indexOf('/', folder.length()) < 0).findFirst().orElse(null);
+        String directory = point.type.substring(0, point.type.lastIndexOf('/') + 1);
+        return names.tailSet(directory).stream().takeWhile(name -> name.startsWith(directory))
+                .filter(name -> name.indexOf('/', directory.length()) < 0).findFirst().orElse(null);
     }
 
     /**

@@ -23,22 +23,22 @@ enum Library {
     final String supported;
 
     /** The package of its classes, with slashes. */
-    final String folder;
+    final String directory;
     private final String versionPrefix;
     /** The newest version that Heddle is tested with. */
     private final String newest;
 
-    Library(String title, String folder, String versionPrefix, String supported, String newest) {
+    Library(String title, String directory, String versionPrefix, String supported, String newest) {
         this.newest = newest;
         this.title = title;
-        this.folder = folder;
+        this.directory = directory;
         this.versionPrefix = versionPrefix;
         this.supported = supported;
     }
 
     /**
-     * Returns the library of a class path, or null if there is none. If the class path has both libraries, returns the
-     * library whose part of Heddle's API is on the class path.
+     * Returns the library of a classpath, or null if there is none. If the classpath has both libraries, returns the
+     * library whose part of Heddle's API is on the classpath.
      *
      * @throws LoadingException if the version is not supported, or the choice is unclear
      */
@@ -49,7 +49,7 @@ enum Library {
                     .filter(library -> classPath.find(library.api("Actors").replace('.', '/') + ".class") != null)
                     .toList();
             if (found.size() != 1) {
-                throw new LoadingException("the class path has both Akka (" + AKKA.entry(classPath).path()
+                throw new LoadingException("the classpath has both Akka (" + AKKA.entry(classPath).path()
                         + ") and Pekko (" + PEKKO.entry(classPath).path()
                         + "); remove the one that the actors under test do not use");
             }
@@ -61,7 +61,7 @@ enum Library {
         return found.get(0);
     }
 
-    /** Returns the library in some jars and folders, or null. */
+    /** Returns the library in some jars and directories, or null. */
     static Library on(List<Path> entries) {
         try (ClassPath opened = ClassPath.open(entries)) {
             return on(opened);
@@ -72,14 +72,14 @@ enum Library {
         return classPath.find(mainClass());
     }
 
-    /** Returns true if a folder, or the first jar, refers to the library. */
+    /** Returns true if a directory, or the first jar, refers to the library. */
     boolean isUsedBy(ClassPath classPath) {
         return classPath.entries().stream()
-                .filter(entry -> entry instanceof ClassPathEntry.Folder || entry == classPath.entries().get(0))
-                .anyMatch(entry -> entry.mentions(folder));
+                .filter(entry -> entry instanceof ClassPathEntry.Directory || entry == classPath.entries().get(0))
+                .anyMatch(entry -> entry.mentions(directory));
     }
 
-    /** Returns the version on a class path, or an empty text if it is unknown. */
+    /** Returns the version on a classpath, or an empty string if it is unknown. */
     private String version(ClassPath classPath) {
         ClassPathEntry entry = entry(classPath);
         String configuration =
@@ -97,7 +97,7 @@ enum Library {
         }
     }
 
-    /** Returns a remark if the version on a class path is newer than those that Heddle is tested with. */
+    /** Returns a remark if the version on a classpath is newer than those that Heddle is tested with. */
     Optional<String> remark(ClassPath classPath) {
         String version = version(classPath);
         return Optional.of(title + " " + version + " is newer than " + newest + ", the last version that Heddle is"
@@ -115,7 +115,7 @@ enum Library {
 
     /** Returns the resource by which the library is recognized. */
     String mainClass() {
-        return folder + "actor/ActorSystem.class";
+        return directory + "actor/ActorSystem.class";
     }
 
     /** Returns the word for the library in the names of Heddle's packages and resources. */

@@ -21,7 +21,7 @@ import org.aspectj.weaver.bcel.Utility;
 import org.aspectj.weaver.tools.WeavingAdaptor;
 
 /**
- * AspectJ's weaver for one class path, without an agent, a cache or configuration files. Only the
+ * AspectJ's weaver for one classpath, without an agent, a cache or configuration files. Only the
  * {@link WeaverLoader} may load it.
  *
  * <p>It extends the plain adaptor rather than AspectJ's {@code ClassLoaderWeavingAdaptor}, which resolves types by

@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The classes that a loader has defined from its class path. */
+/** The classes that a loader has defined from its classpath. */
 final class LoadedCode implements CodeUnderTest {
 
     final Queue<Class<?>> application = new ConcurrentLinkedQueue<>();
@@ -64,7 +64,7 @@ final class LoadedCode implements CodeUnderTest {
         return (partly ? "the rest of " : "") + jar.path().getFileName();
     }
 
-    /** Adds the code of a program with its own class path. Of two versions of a file, the first counts. */
+    /** Adds the code of a program with its own classpath. Of two versions of a file, the first counts. */
     void include(LoadedCode program) {
         programs.add(program);
     }
@@ -119,10 +119,10 @@ final class LoadedCode implements CodeUnderTest {
     }
 
     private Stream<List<String>> texts(String file) {
-        Set<List<Object>> folders = new HashSet<>();
+        Set<List<Object>> directories = new HashSet<>();
         return application.stream().map(LoadedCode::nameOf).flatMap(name -> {
             Path classes = classPath.find(name + ".class").path();
-            return folders.add(List.of(classes, packageOf(name)))
+            return directories.add(List.of(classes, packageOf(name)))
                     ? Stream.of(SourceLookup.read(classes, packageOf(name) + file))
                     : Stream.empty();
         }).filter(lines -> !lines.isEmpty());

@@ -30,7 +30,7 @@ public final class MavenArtifacts {
     private MavenArtifacts() {}
 
     /**
-     * Returns the class path of some artifacts. Must be called outside of any simulation.
+     * Returns the classpath of some artifacts. Must be called outside of any simulation.
      *
      * @param artifacts each is {@code GROUP:ARTIFACT:VERSION}, with an optional {@code :CLASSIFIER}
      * @throws LoadingException if an artifact has another form, or cannot be resolved
@@ -45,7 +45,7 @@ public final class MavenArtifacts {
         // These versions do not always stand for the same jars.
         Path kept = names.matches(".*(-SNAPSHOT|:LATEST|:RELEASE)\\b.*")
                 ? null
-                : CacheFolder.classPath(CacheFolder.ofUser(), new Checksum().add(names).toString());
+                : CacheDirectory.classPath(CacheDirectory.ofUser(), new Checksum().add(names).toString());
         List<Path> jars = kept == null ? List.of() : read(kept);
         if (!jars.isEmpty()) {
             return jars;
@@ -99,7 +99,7 @@ public final class MavenArtifacts {
         }
         List<Path> libraries = Files.isDirectory(own)
                 ? List.of(own.resolve(LIBRARIES + "*"))
-                : BundledJars.unpack(own, CacheFolder.ofUser(), List.of(LIBRARIES));
+                : BundledJars.unpack(own, CacheDirectory.ofUser(), List.of(LIBRARIES));
         return libraries.stream().map(jar -> jar + File.pathSeparator).collect(Collectors.joining()) + own;
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The message for a missing scenario class, with the most similar scenario of the class path. */
+/** The message for a missing scenario class, with the most similar scenario of the classpath. */
 final class NearestNames {
     private static final String SCENARIO = ".*\\)Ldev/heddle/api/(Actor|Process)?Scenario;";
 
@@ -26,9 +26,9 @@ final class NearestNames {
                 .filter(name -> isScenario(name.replace('.', '/'), classPath))
                 .collect(Collectors.toMap(NearestNames::simpleName, name -> name, (first, other) -> first,
                         TreeMap::new));
-        return "there is no class '" + wanted + "' on the class path" + Likeness.nearest(simple, scenarios.keySet())
+        return "there is no class '" + wanted + "' on the classpath" + Likeness.nearest(simple, scenarios.keySet())
                 .map(near -> "; did you mean " + scenarios.get(near) + "?")
-                .orElse("; add the jar or folder that holds it");
+                .orElse("; add the jar or directory that holds it");
     }
 
     /** Returns true if a class or a superclass has, or calls, a method that returns a scenario. */

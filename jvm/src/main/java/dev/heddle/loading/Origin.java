@@ -10,18 +10,18 @@ import java.util.jar.JarFile;
  * Classes that the engine and a scenario exchange must be defined once, by the parent loader.
  */
 enum Origin {
-    /** The JDK if it has the class, otherwise the class path. */
+    /** The JDK if it has the class, otherwise the classpath. */
     PLATFORM_FIRST,
-    /** The parent if it has the class, otherwise the class path. */
+    /** The parent if it has the class, otherwise the classpath. */
     PARENT_FIRST,
     /** The target's loader, from the bytes that the parent holds, so that Heddle's class links to the target's Akka. */
     REDEFINED,
-    /** The class path only. */
+    /** The classpath only. */
     CLASS_PATH_ONLY,
-    /** The class path if it has the class, otherwise the parent. */
+    /** The classpath if it has the class, otherwise the parent. */
     CLASS_PATH_FIRST;
 
-    /** Returns true if a class comes from the class path whenever the class path has it. */
+    /** Returns true if a class comes from the classpath whenever the classpath has it. */
     boolean prefersClassPath() {
         return this == CLASS_PATH_ONLY || this == CLASS_PATH_FIRST;
     }

@@ -23,7 +23,7 @@ final class Resources {
         }
     }
 
-    /** Returns the jar or folder that holds a resource, or null if the loader has no such resource. */
+    /** Returns the jar or directory that holds a resource, or null if the loader has no such resource. */
     static Path location(ClassLoader loader, String resource) {
         URL url = loader.getResource(resource);
         if (url == null) {
@@ -33,11 +33,11 @@ final class Resources {
             if (url.openConnection() instanceof JarURLConnection jar) {
                 return Path.of(jar.getJarFileURL().toURI());
             }
-            Path folder = Path.of(url.toURI());
+            Path directory = Path.of(url.toURI());
             for (int depth = resource.split("/").length; depth > 0; depth--) {
-                folder = folder.getParent();
+                directory = directory.getParent();
             }
-            return folder;
+            return directory;
         } catch (IOException | URISyntaxException e) {
             throw new IllegalStateException("cannot locate " + url, e);
         }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** The {@link Scope} of each class of a class path, which decides how far the class is rewritten. Thread-safe. */
+/** The {@link Scope} of each class of a classpath, which decides how far the class is rewritten. Thread-safe. */
 final class Scopes {
 
     private static final String API = "dev/heddle/api/";
@@ -42,7 +42,7 @@ final class Scopes {
         hasLoggingBackend = BACKEND_MARKS.stream().anyMatch(resource -> classPath.find(resource) != null);
         project = readSettings(classPath);
         roots = classPath.entries().stream()
-                .filter(entry -> entry instanceof ClassPathEntry.Folder
+                .filter(entry -> entry instanceof ClassPathEntry.Directory
                         || entry.path().toString().endsWith("-tests.jar")
                         || entry == classPath.entries().get(0) && entry.mentions(API))
                 .flatMap(ClassPathEntry::classes).map(Scopes::root).collect(Collectors.toCollection(HashSet::new));
@@ -73,7 +73,7 @@ final class Scopes {
 
     /**
      * Returns true if the package of a class belongs to the application, false if it is excluded, and empty if the
-     * class's jar or folder has to decide.
+     * class's jar or directory has to decide.
      */
     Optional<Boolean> byPackage(String name) {
         if (server) {
@@ -86,7 +86,7 @@ final class Scopes {
         return project.includes(dotted).or(() -> related ? Optional.of(true) : Optional.empty());
     }
 
-    /** Returns all that the scope of a class depends on, other than {@link #byPackage} and its jar or folder. */
+    /** Returns all that the scope of a class depends on, other than {@link #byPackage} and its jar or directory. */
     String settings() {
         return library + " " + hasLoggingBackend;
     }
@@ -95,9 +95,9 @@ final class Scopes {
     Scope of(String name) {
         if (name.startsWith("java/")) {
             return Scope.JDK;
-        } else if (library != null && name.startsWith(library.folder)) {
+        } else if (library != null && name.startsWith(library.directory)) {
             // Tests are often in the packages of the library, to reach its internals.
-            return classPath.find(name + ".class") instanceof ClassPathEntry.Folder
+            return classPath.find(name + ".class") instanceof ClassPathEntry.Directory
                     ? Scope.APPLICATION
                     : Scope.FRAMEWORK;
         }
@@ -108,7 +108,7 @@ final class Scopes {
     }
 
     /**
-     * Returns the scope of a class that is not part of a runtime. The application consists of all folders, of the jars
+     * Returns the scope of a class that is not part of a runtime. The application consists of all directories, of the jars
      * that use the actor library or Heddle, and of the classes that belong to it {@link #byPackage}.
      */
     private Scope ofClassPath(String name) {
@@ -116,10 +116,10 @@ final class Scopes {
         if (entry == null) {
             return Scope.RUNTIME;
         }
-        boolean application = byPackage(name).orElseGet(() -> entry instanceof ClassPathEntry.Folder
+        boolean application = byPackage(name).orElseGet(() -> entry instanceof ClassPathEntry.Directory
                 || byJar.computeIfAbsent(
                         entry.path(),
-                        jar -> library == null ? entry.mentions(API) : entry.mentions(API, library.folder)));
+                        jar -> library == null ? entry.mentions(API) : entry.mentions(API, library.directory)));
         return application ? Scope.APPLICATION : Scope.LIBRARY;
     }
 }

@@ -48,13 +48,13 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
      */
     private final ClassLoader shared;
     /**
-     * The loader of the classes that the class path lacks. A program falls back only to the JDK, because in a test the
+     * The loader of the classes that the classpath lacks. A program falls back only to the JDK, because in a test the
      * parent has libraries that the program must not see.
      */
     private final ClassLoader fallback;
     final LoadedCode code;
     final Path cache;
-    /** The class paths of the scenario's programs, by their entries and their purpose. */
+    /** The classpaths of the scenario's programs, by their entries and their purpose. */
     final Map<List<Object>, TargetClassPath> programs = new ConcurrentHashMap<>();
     private final Map<Path, ProtectionDomain> domains = new ConcurrentHashMap<>();
 
@@ -170,7 +170,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         return found;
     }
 
-    /** Defines a class of the class path. Returns null if there is none. */
+    /** Defines a class of the classpath. Returns null if there is none. */
     private Class<?> define(String name) {
         classPath.requireOpen(name);
         TargetClasses.Definition found = classes.find(name);

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 /**
  * The classes under test, loaded so that every join point in them is woven.
  *
- * <p>The library under test is the Akka or Pekko of the class path, or the bundled Akka if the application uses it and
- * the class path lacks it. There may be none. The library, Scala and Heddle's adapter are defined by the target's
+ * <p>The library under test is the Akka or Pekko of the classpath, or the bundled Akka if the application uses it and
+ * the classpath lacks it. There may be none. The library, Scala and Heddle's adapter are defined by the target's
  * loader. Shared classes, such as the engine, are always the parent's.
  */
 public final class TargetClassPath implements AutoCloseable {
@@ -48,32 +48,32 @@ public final class TargetClassPath implements AutoCloseable {
     }
 
     /**
-     * Opens a class path.
+     * Opens a classpath.
      *
-     * @param classPath the user's folders and jars, including dependencies
+     * @param classPath the user's directories and jars, including dependencies
      * @param parent the loader of Heddle's own classes
      * @throws LoadingException if an entry is missing or unreadable, or the library's version is not supported
      */
     public static TargetClassPath open(List<Path> classPath, ClassLoader parent) {
-        return open(classPath, parent, CacheFolder.ofUser());
+        return open(classPath, parent, CacheDirectory.ofUser());
     }
 
     /**
-     * Opens a class path.
+     * Opens a classpath.
      *
-     * @param cache the folder for woven classes, or null to keep none
+     * @param cache the directory for woven classes, or null to keep none
      */
     static TargetClassPath open(List<Path> classPath, ClassLoader parent, Path cache) {
         return open(classPath, Purpose.SCENARIO, parent, cache);
     }
 
     /**
-     * Returns the class path of one of a scenario's programs. It is opened once, and closed with the scenario's. Must
+     * Returns the classpath of one of a scenario's programs. It is opened once, and closed with the scenario's. Must
      * be called outside of any simulation.
      *
-     * @param scenario the {@link #loader} of the scenario's class path
+     * @param scenario the {@link #loader} of the scenario's classpath
      * @param server true if none of the classes belongs to the application
-     * @throws LoadingException if the class path cannot be opened
+     * @throws LoadingException if the classpath cannot be opened
      */
     public static TargetClassPath ofProgram(
             ClassLoader scenario, List<Path> classPath, String mainClass, boolean server) {
@@ -97,7 +97,7 @@ public final class TargetClassPath implements AutoCloseable {
                 opened = opened.followedBy(bundled ? BundledJars.unpack(BundledJars.AKKA) : nested);
             }
             // Woven code needs AspectJ's runtime. If the application has its own, that comes first.
-            opened = opened.followedBy(List.of(BundledJars.file(WeaverLoader.FOLDER + "aspectjrt.jar")));
+            opened = opened.followedBy(List.of(BundledJars.file(WeaverLoader.DIRECTORY + "aspectjrt.jar")));
             return new TargetClassPath(opened, purpose, parent, cache);
         } catch (RuntimeException | Error e) {
             opened.close();
@@ -105,7 +105,7 @@ public final class TargetClassPath implements AutoCloseable {
         }
     }
 
-    /** Returns the entries of a class path in the notation of the {@code java} command: {@code a.jar:classes:lib/*}. */
+    /** Returns the entries of a classpath in the notation of the {@code java} command: {@code a.jar:classes:lib/*}. */
     public static List<Path> parseClassPath(String text) {
         List<Path> paths = new ArrayList<>();
         for (String item : text.split(Pattern.quote(File.pathSeparator))) {
@@ -119,32 +119,32 @@ public final class TargetClassPath implements AutoCloseable {
     }
 
     /**
-     * Checks that each entry is a folder or a jar.
+     * Checks that each entry is a directory or a jar.
      *
      * @param source the origin of the entries, such as an option, with which an error message begins
-     * @throws LoadingException if an entry is missing, or neither a folder nor a jar
+     * @throws LoadingException if an entry is missing, or neither a directory nor a jar
      */
     public static void requireUsable(List<Path> entries, String source) {
         entries.forEach(entry -> ClassPath.requireUsable(entry, source));
     }
 
-    /** Returns true if Pekko is under test on a class path. */
+    /** Returns true if Pekko is under test on a classpath. */
     public static boolean hasPekko(List<Path> entries) {
         return Library.on(entries) == Library.PEKKO;
     }
 
-    /** Sets the receiver of a note that is given once, before a new class path is woven, which takes seconds. */
+    /** Sets the receiver of a note that is given once, before a new classpath is woven, which takes seconds. */
     public static void beforeWeaving(Consumer<String> notes) {
-        TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new class path; later runs start faster"));
+        TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new classpath; later runs start faster"));
     }
 
-    private static List<Path> jarsIn(Path folder) {
+    private static List<Path> jarsIn(Path directory) {
         List<Path> jars = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "*.jar")) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*.jar")) {
             found.forEach(jars::add);
         } catch (IOException e) {
             throw new LoadingException(
-                    "class path: cannot list the jars of '" + folder + File.separator + "*'; correct the folder", e);
+                    "classpath: cannot list the jars of '" + directory + File.separator + "*'; correct the directory", e);
         }
         jars.sort(null);
         return jars;
@@ -196,7 +196,7 @@ public final class TargetClassPath implements AutoCloseable {
                 && loader.code.application.stream().noneMatch(LastingState::isIn);
     }
 
-    /** Returns the names of the classes in a folder or jar, with dots and sorted. */
+    /** Returns the names of the classes in a directory or jar, with dots and sorted. */
     public static List<String> classNames(Path entry) {
         try (ClassPathEntry opened = ClassPathEntry.open(entry)) {
             return opened.classes().map(ClassPath::className).sorted().toList();
@@ -222,12 +222,12 @@ public final class TargetClassPath implements AutoCloseable {
         return loader.code;
     }
 
-    /** Returns the code of the class path that has defined a class, or empty if another loader has. */
+    /** Returns the code of the classpath that has defined a class, or empty if another loader has. */
     public static Optional<CodeUnderTest> codeOf(Class<?> type) {
         return type.getClassLoader() instanceof TargetClassLoader own ? Optional.of(own.code) : Optional.empty();
     }
 
-    /** Returns true if the class path of a loader has its own backend of SLF4J, such as Logback. */
+    /** Returns true if the classpath of a loader has its own backend of SLF4J, such as Logback. */
     public static boolean hasLoggingBackend(ClassLoader loader) {
         return loader instanceof TargetClassLoader target && target.scopes.hasLoggingBackend;
     }

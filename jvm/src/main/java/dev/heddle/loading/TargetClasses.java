@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * The classes of a class path, woven at most once and kept between runs in one archive for each jar or folder.
+ * The classes of a classpath, woven at most once and kept between runs in one archive for each jar or directory.
  *
- * <p>The name of an archive is a checksum of the jar or folder, Heddle, the JDK and the settings of the {@link Scopes}.
+ * <p>The name of an archive is a checksum of the jar or directory, Heddle, the JDK and the settings of the {@link Scopes}.
  * The woven bytes of a class also depend on other classes, such as the supertypes of the types that it mentions. So
  * each class is stored with the names that were looked up to weave it, and is used only if the {@link Fingerprints} of
  * these names are unchanged.
@@ -26,14 +26,14 @@ final class TargetClasses {
     /**
      * The bytes to define a class with.
      *
-     * @param source the jar or folder that holds the original, or null if the class is not on the class path
+     * @param source the jar or directory that holds the original, or null if the class is not on the classpath
      */
     record Definition(ClassPathEntry source, byte[] bytes) {}
 
     /** One class from each jar, other than the adapter, whose code weaves or is called by woven classes. */
     private static final List<Class<?>> WEAVING_CODE =
             List.of(TargetClasses.class, Agent.class, ClassNode.class, SpecialCase.class);
-    /** The checksums of Heddle's own jars and folders, which are computed once for each process. */
+    /** The checksums of Heddle's own jars and directories, which are computed once for each process. */
     private static final Map<Path, Long> OWN_CHECKSUMS = new ConcurrentHashMap<>();
 
     /** Runs when this process first meets a combination of jars that the cache does not know. */
@@ -59,7 +59,7 @@ final class TargetClasses {
 
     /**
      * @param classBytes returns the unwoven bytes of a class by its name with slashes, or null
-     * @param cache the folder for archives, or null to keep classes in memory only
+     * @param cache the directory for archives, or null to keep classes in memory only
      */
     TargetClasses(
             ClassPath classPath, Aspects aspects, Function<String, byte[]> classBytes, Scopes scopes, Path cache) {
@@ -72,7 +72,7 @@ final class TargetClasses {
     }
 
     /**
-     * Runs the check of the join points, unless it has passed for the same jars before. Folders change often, so they
+     * Runs the check of the join points, unless it has passed for the same jars before. Directories change often, so they
      * count only if they hold a class that the check examines.
      */
     void checkOnce(Runnable check) {
@@ -89,7 +89,7 @@ final class TargetClasses {
         }
     }
 
-    /** Returns a class by its name with dots, or null if the class path has none. */
+    /** Returns a class by its name with dots, or null if the classpath has none. */
     Definition find(String name) {
         if (generated.containsKey(name)) {
             return new Definition(null, generated.get(name));
@@ -108,7 +108,7 @@ final class TargetClasses {
     /**
      * Returns the bytes of a class from its archive, or weaves and stores them.
      *
-     * @param source the checksum of the jar or folder that holds the class
+     * @param source the checksum of the jar or directory that holds the class
      */
     private byte[] woven(String name, long source, Supplier<WovenClass> weave) {
         ClassArchive archive = archive(source);
@@ -127,7 +127,7 @@ final class TargetClasses {
 
     private ClassArchive archive(long source) {
         return archives.computeIfAbsent(source, unknown -> ClassArchive.open(
-                CacheFolder.archive(cache, new Checksum().add(settings).add(source).toString())));
+                CacheDirectory.archive(cache, new Checksum().add(settings).add(source).toString())));
     }
 
     /** Returns a rewriter for classes that are not kept in the archives. */

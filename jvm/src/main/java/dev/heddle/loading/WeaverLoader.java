@@ -14,15 +14,15 @@ import java.util.function.Function;
  */
 final class WeaverLoader extends URLClassLoader {
 
-    /** The folder of the nested jars. */
-    static final String FOLDER = "META-INF/heddle/aspectj/";
+    /** The directory of the nested jars. */
+    static final String DIRECTORY = "META-INF/heddle/aspectj/";
 
     private static final String WEAVER = "dev.heddle.loading.LoadTimeWeaver";
 
     private static WeaverLoader instance;
 
     private WeaverLoader() {
-        super(new URL[] {Resources.url(BundledJars.file(FOLDER + "aspectjweaver.jar").toUri())},
+        super(new URL[] {Resources.url(BundledJars.file(DIRECTORY + "aspectjweaver.jar").toUri())},
                 ClassLoader.getPlatformClassLoader());
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * @param unsupported the names of tests that belong to no class, so that Heddle cannot run them
  */
 public record TestLaunch(
-        String javaHome, String folder, List<String> flags, Map<String, String> environment, List<String> classPath,
+        String javaHome, String directory, List<String> flags, Map<String, String> environment, List<String> classPath,
         List<String> tests, List<String> unsupported) {
 
     private static final String FAILURE = "failure";
@@ -28,7 +28,7 @@ public record TestLaunch(
     /** Writes a properties file, in which the elements of a list have keys such as {@code flags.0}. */
     void write(Path file) throws IOException {
         Properties values = new Properties();
-        values.putAll(Map.of("javaHome", javaHome, "folder", folder));
+        values.putAll(Map.of("javaHome", javaHome, "directory", directory));
         Map.of("flags", flags, "variables", List.copyOf(environment.keySet()), "classPath", classPath, "tests", tests,
                 "unsupported", unsupported).forEach(
                         (name, list) -> IntStream.range(0, list.size())
@@ -65,7 +65,7 @@ public record TestLaunch(
         }
         Map<String, String> environment = new TreeMap<>();
         list(values, "variables").forEach(name -> environment.put(name, values.getProperty("environment." + name)));
-        return new TestLaunch(values.getProperty("javaHome"), values.getProperty("folder"), list(values, "flags"),
+        return new TestLaunch(values.getProperty("javaHome"), values.getProperty("directory"), list(values, "flags"),
                 environment, list(values, "classPath"), list(values, "tests"), list(values, "unsupported"));
     }
 

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BundledJarsTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
-    void unpacksTheGivenFoldersInTheOrderOfNames() throws IOException {
+    void unpacksTheGivenDirectoriesInTheOrderOfNames() throws IOException {
         Path outer = outerJar(Map.of("one/b.jar", "second", "two/a.jar", "first", "other/c.jar", "unused"));
 
         assertEquals(List.of("first", "second"), contents(BundledJars.unpack(outer, cache(), "one", "two")));
@@ -50,13 +50,13 @@ class BundledJarsTest {
     }
 
     @Test
-    void usesATemporaryFolderWithoutAUsableCache() throws IOException {
+    void usesATemporaryDirectoryWithoutAUsableCache() throws IOException {
         Path outer = outerJar(Map.of("one/a.jar", "content"));
-        Path notAFolder = Files.createFile(cache());
+        Path notADirectory = Files.createFile(cache());
 
         List<Path> jars = BundledJars.unpack(outer, null, "one");
         assertEquals(List.of("content"), contents(jars));
-        assertEquals(jars, BundledJars.unpack(outer, notAFolder, "one"));
+        assertEquals(jars, BundledJars.unpack(outer, notADirectory, "one"));
 
         BundledJars.deleteTemporaryFiles();
         assertFalse(Files.exists(jars.get(0).getParent()));
@@ -64,10 +64,10 @@ class BundledJarsTest {
 
     @ParameterizedTest
     @CsvSource({"rwxrwxrwx, rw-r--r--", "rwxrwx---, rw-r--r--", "rwxr-xr-x, rw-rw-rw-"})
-    void refusesAJarThatOthersCouldHaveChanged(String folderMode, String fileMode) throws IOException {
+    void refusesAJarThatOthersCouldHaveChanged(String directoryMode, String fileMode) throws IOException {
         Path outer = outerJar(Map.of("one/a.jar", "good"));
         Path jar = Files.writeString(BundledJars.unpack(outer, cache(), "one").get(0), "evil");
-        Files.setPosixFilePermissions(cache(), PosixFilePermissions.fromString(folderMode));
+        Files.setPosixFilePermissions(cache(), PosixFilePermissions.fromString(directoryMode));
         Files.setPosixFilePermissions(jar, PosixFilePermissions.fromString(fileMode));
 
         LoadingException refused =
@@ -83,11 +83,11 @@ class BundledJarsTest {
     }
 
     private Path cache() {
-        return folder.resolve("cache");
+        return directory.resolve("cache");
     }
 
     private Path outerJar(Map<String, String> nested) throws IOException {
-        Path outer = Files.createTempFile(folder, "heddle", ".jar");
+        Path outer = Files.createTempFile(directory, "heddle", ".jar");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(outer))) {
             for (Map.Entry<String, String> jar : nested.entrySet()) {
                 zip.putNextEntry(new ZipEntry("META-INF/heddle/jars/" + jar.getKey()));

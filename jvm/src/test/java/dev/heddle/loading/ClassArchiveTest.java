@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ClassArchiveTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Path file() {
-        return folder.resolve("test.classes");
+        return directory.resolve("test.classes");
     }
 
     private static WovenClass woven(String name, byte[] bytes) {
@@ -113,8 +113,8 @@ class ClassArchiveTest {
 
     @Test
     void worksWithoutAFile() throws IOException {
-        Path noFolder = Files.createFile(folder.resolve("file")).resolve("test.classes");
-        for (Path unusable : Arrays.asList(null, noFolder, folder)) {
+        Path noDirectory = Files.createFile(directory.resolve("file")).resolve("test.classes");
+        for (Path unusable : Arrays.asList(null, noDirectory, directory)) {
             ClassArchive archive = ClassArchive.open(unusable);
             archive.add(woven("a.First", new byte[] {1}));
             assertArrayEquals(new byte[] {1}, content(archive, "a.First"));

@@ -21,70 +21,70 @@ import org.junit.jupiter.api.io.TempDir;
 class ClassPathTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void namesAMissingEntry() {
-        assertRefused("there is no", () -> open(List.of(folder.resolve("nowhere.jar"))));
+        assertRefused("there is no", () -> open(List.of(directory.resolve("nowhere.jar"))));
     }
 
     @Test
     void namesAnEntryThatIsNoJar() throws IOException {
-        Path text = Files.writeString(folder.resolve("notes.jar"), "not a jar");
+        Path text = Files.writeString(directory.resolve("notes.jar"), "not a jar");
 
-        assertRefused("neither a folder of classes nor a jar", () -> open(List.of(text)));
+        assertRefused("neither a directory of classes nor a jar", () -> open(List.of(text)));
     }
 
     @Test
     void asksForTheAspectsIfTheyAreMissing() {
-        assertRefused("add the dependency dev.heddle:heddle-aspects", () -> open(List.of(folder)));
+        assertRefused("add the dependency dev.heddle:heddle-aspects", () -> open(List.of(directory)));
     }
 
     @Test
     void refusesAnAkkaItDoesNotKnow() throws IOException {
         writeClass(Library.AKKA.mainClass(), new byte[0]);
-        Files.writeString(folder.resolve("version.conf"), "akka.version = \"2.5.32\"\n");
+        Files.writeString(directory.resolve("version.conf"), "akka.version = \"2.5.32\"\n");
 
-        assertRefused("Akka 2.5.32", () -> open(List.of(folder)));
+        assertRefused("Akka 2.5.32", () -> open(List.of(directory)));
     }
 
     @Test
     void refusesAPekkoThatIsTooOld() throws IOException {
         writeClass(Library.PEKKO.mainClass(), new byte[0]);
-        Files.writeString(folder.resolve("version.conf"), "pekko.version = \"0.9.0\"\n");
+        Files.writeString(directory.resolve("version.conf"), "pekko.version = \"0.9.0\"\n");
 
-        assertRefused("is not supported: use Pekko 1.0.3 to 1.7.1", () -> open(List.of(folder)));
+        assertRefused("is not supported: use Pekko 1.0.3 to 1.7.1", () -> open(List.of(directory)));
     }
 
     @Test
     void takesTheLibraryThatTheApiLinksToIfThereAreTwo() throws IOException {
         writeClass(Library.AKKA.mainClass(), new byte[0]);
         writeClass(Library.PEKKO.mainClass(), new byte[0]);
-        assertRefused("has both Akka (" + folder, () -> open(List.of(folder)));
+        assertRefused("has both Akka (" + directory, () -> open(List.of(directory)));
 
         writeClass("dev/heddle/api/pekko/Actors.class", subclassOf("org/apache/pekko/actor/ActorRef"));
-        try (ClassPath classPath = ClassPath.open(List.of(folder))) {
+        try (ClassPath classPath = ClassPath.open(List.of(directory))) {
             assertEquals(Library.PEKKO, Library.on(classPath));
         }
     }
 
     @Test
     void parsesAClassPathLikeTheJavaCommand() throws IOException {
-        Files.createFile(folder.resolve("b.jar"));
-        Files.createFile(folder.resolve("a.jar"));
-        Files.createFile(folder.resolve("readme.txt"));
+        Files.createFile(directory.resolve("b.jar"));
+        Files.createFile(directory.resolve("a.jar"));
+        Files.createFile(directory.resolve("readme.txt"));
 
-        assertEquals(List.of(Path.of("x"), folder.resolve("a.jar"), folder.resolve("b.jar")),
-                TargetClassPath.parseClassPath("x" + File.pathSeparator + folder + "/*"));
-        assertRefused("cannot list", () -> TargetClassPath.parseClassPath("no-such-folder/*"));
+        assertEquals(List.of(Path.of("x"), directory.resolve("a.jar"), directory.resolve("b.jar")),
+                TargetClassPath.parseClassPath("x" + File.pathSeparator + directory + "/*"));
+        assertRefused("cannot list", () -> TargetClassPath.parseClassPath("no-such-directory/*"));
     }
 
     @Test
-    void findsPackagesInFoldersLikeTheJdk() throws IOException {
+    void findsPackagesInDirectoriesLikeTheJdk() throws IOException {
         writeClass("shop/cart/Cart.class", new byte[0]);
 
-        try (ClassPath classPath = ClassPath.open(List.of(folder));
-                URLClassLoader plain = new URLClassLoader(new URL[] {folder.toUri().toURL()}, null)) {
+        try (ClassPath classPath = ClassPath.open(List.of(directory));
+                URLClassLoader plain = new URLClassLoader(new URL[] {directory.toUri().toURL()}, null)) {
             for (String name : List.of("", "shop", "shop/", "shop/cart/", "shop/cart/Cart.class", "absent/", "/")) {
                 assertEquals(Collections.list(plain.findResources(name)), classPath.urls(name), name);
             }
@@ -102,7 +102,7 @@ class ClassPathTest {
     }
 
     private void writeClass(String resource, byte[] bytes) throws IOException {
-        Path target = folder.resolve(resource);
+        Path target = directory.resolve(resource);
         Files.createDirectories(target.getParent());
         Files.write(target, bytes);
     }

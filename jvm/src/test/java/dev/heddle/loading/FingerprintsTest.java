@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks when the cached classes of a jar are used on another class path. */
+/** Checks when the cached classes of a jar are used on another classpath. */
 class FingerprintsTest {
 
     private static final String BASE = "public class Base { public static void sleep(long millis) {} }";
@@ -30,7 +30,7 @@ class FingerprintsTest {
             + " Queue.sleep(1); return Queue.size + Mode.ON.count; } }";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private Path base;
     private Path queue;
@@ -50,9 +50,9 @@ class FingerprintsTest {
     void aSecondClassPathReusesTheClassesOfAJar() throws IOException {
         byte[] first = weave(cache(), users, queue, base, mode);
         long size = cacheSize();
-        Path copy = Files.copy(users, folder.resolve("copy.jar"));
+        Path copy = Files.copy(users, directory.resolve("copy.jar"));
 
-        byte[] second = weave(cache(), Files.createTempDirectory(folder, "classes"), mode, base, queue, copy,
+        byte[] second = weave(cache(), Files.createTempDirectory(directory, "classes"), mode, base, queue, copy,
                 jar("class More {}"));
 
         assertArrayEquals(first, second);
@@ -60,7 +60,7 @@ class FingerprintsTest {
     }
 
     @Test
-    void coverAFolderThatMakesAJarAPartOfTheApplication() throws IOException {
+    void coverADirectoryThatMakesAJarAPartOfTheApplication() throws IOException {
         assertWovenAgain(compile("public class Other {}"), users, queue, base, mode);
     }
 
@@ -83,7 +83,7 @@ class FingerprintsTest {
     }
 
     private Path settings(String line) throws IOException {
-        return Files.writeString(Files.createTempDirectory(folder, "resources").resolve("heddle.properties"), line)
+        return Files.writeString(Files.createTempDirectory(directory, "resources").resolve("heddle.properties"), line)
                 .getParent();
     }
 
@@ -98,7 +98,7 @@ class FingerprintsTest {
     }
 
     @Test
-    void coverAClassThatAFolderHides() throws IOException {
+    void coverAClassThatADirectoryHides() throws IOException {
         assertWovenAgain(compile("public class Base extends Thread {}"), users, queue, base, mode);
     }
 
@@ -128,7 +128,7 @@ class FingerprintsTest {
         assertDiffer(weave(cache(), users, queue, base, plain), statefulBody, users, queue, base, plain);
     }
 
-    /** Checks that a changed class path gets its own classes, and that the cache keeps those of both class paths. */
+    /** Checks that a changed classpath gets its own classes, and that the cache keeps those of both classpaths. */
     private void assertWovenAgain(Path... changed) throws IOException {
         byte[] before = weave(cache(), users, queue, base, mode);
         assertDiffer(before, changed);
@@ -159,7 +159,7 @@ class FingerprintsTest {
     }
 
     private Path cache() {
-        return folder.resolve("cache");
+        return directory.resolve("cache");
     }
 
     private long cacheSize() throws IOException {
@@ -174,14 +174,14 @@ class FingerprintsTest {
         return Path.of(classes + ".jar");
     }
 
-    /** Compiles classes of the package {@code lib} into a new folder. */
+    /** Compiles classes of the package {@code lib} into a new directory. */
     private Path compile(String... sources) throws IOException {
-        Path classes = Files.createTempDirectory(folder, "classes");
+        Path classes = Files.createTempDirectory(directory, "classes");
         List<String> known = Stream.of(base, queue, mode).map(String::valueOf).toList();
         List<String> arguments = new ArrayList<>(
                 List.of("-proc:none", "-d", classes.toString(), "-cp", String.join(File.pathSeparator, known)));
         for (String source : sources) {
-            Path file = folder.resolve(source.replaceFirst(".*?(?:class|enum) (\\w+).*", "$1.java"));
+            Path file = directory.resolve(source.replaceFirst(".*?(?:class|enum) (\\w+).*", "$1.java"));
             arguments.add(Files.writeString(file, "package lib; " + source).toString());
         }
         run("javac", arguments);

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ProbeTest {
 
     @Test
-    void aFrameworkThatCannotBeHookedIsReported(@TempDir Path folder) throws Exception {
+    void aFrameworkThatCannotBeHookedIsReported(@TempDir Path directory) throws Exception {
         List<ClassFileTransformer> added = new ArrayList<>();
-        Path result = folder.resolve("launch");
+        Path result = directory.resolve("launch");
         Probe.premain(result.toString(), (Instrumentation) Proxy.newProxyInstance(
                 null, new Class<?>[] {Instrumentation.class},
                 (jvm, method, arguments) -> added.add((ClassFileTransformer) arguments[0])));

@@ -1,7 +1,7 @@
 package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.jvm.testing.Rewritten;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The classes under test look like those of an ordinary class path. */
+/** The classes under test look like those of an ordinary classpath. */
 @ExtendWith(Rewritten.class)
 class ClassPathViewTest {
 
@@ -30,7 +30,7 @@ class ClassPathViewTest {
 
     @Test
     void aNewLoaderFindsTheClassesOfTheApplication() {
-        assertEquals("true true dev/heddle/programs/", story(() -> {
+        assertEquals("true true dev/heddle/programs/", transcript(() -> {
             try (URLClassLoader created = new URLClassLoader(new URL[0]);
                     URLClassLoader ofFactory = URLClassLoader.newInstance(new URL[0])) {
                 note((created.loadClass(Counter.class.getName()) == Counter.class) + " "
@@ -45,7 +45,7 @@ class ClassPathViewTest {
         Class<?> original = Counter.class.getClassLoader().getParent().loadClass(Counter.class.getName());
 
         assertEquals(String.valueOf(ObjectStreamClass.lookup(original).getSerialVersionUID()),
-                story(() -> note(ObjectStreamClass.lookup(Counter.class).getSerialVersionUID())));
+                transcript(() -> note(ObjectStreamClass.lookup(Counter.class).getSerialVersionUID())));
     }
 
     @Test

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The threads of a node vanish in its crash, and none of their code runs afterwards. */
 @ExtendWith(Rewritten.class)
 class CrashTest {
-    /** The effects of the program. Unlike a story, this list also shows those of a node that is down. */
+    /** The effects of the program. Unlike a transcript, this list also shows those of a node that is down. */
     private final List<String> effects = new ArrayList<>();
 
     private List<String> effectsOfCrash(Program main) {
-        assertEquals("", new Simulation(main).with("at 5s crash n1").story());
+        assertEquals("", new Simulation(main).with("at 5s crash n1").transcript());
         return effects;
     }
 
@@ -102,7 +102,7 @@ class CrashTest {
                 Thread.sleep(10_000);
                 noteTime("end");
             });
-        }).with("at 5s crash n1", "at 6s recover n1").story());
+        }).with("at 5s crash n1", "at 6s recover n1").transcript());
     }
 
     @Test
@@ -111,7 +111,7 @@ class CrashTest {
         new Simulation(() -> {
             threads.add(start("parks", this::waitForever));
             Executors.newCachedThreadPool().execute(() -> threads.add(Thread.currentThread()));
-        }).stories(1, 2);
+        }).transcripts(1, 2);
         assertEquals(List.of(false, false, false, false), threads.stream().map(Thread::isAlive).toList());
     }
 
@@ -134,7 +134,7 @@ class CrashTest {
             }, 1_000);
             Cleaner.create().register(all, all::hashCode);
             references.add(new PhantomReference<>(all, null));
-        }).with("at 0s crash n1", "at 1s recover n1").stories(1, 2);
+        }).with("at 0s crash n1", "at 1s recover n1").transcripts(1, 2);
         System.gc();
         assertEquals(List.of(true, true), references.stream().limit(2).map(one -> one.refersTo(null)).toList());
     }

@@ -41,7 +41,7 @@ class DataRaceTest {
             T shared = factory.get();
             start("a", () -> IntStream.range(0, 3).forEach(round -> one.accept(shared)));
             start("b", () -> IntStream.range(0, 3).forEach(round -> other.accept(shared)));
-        }).withPreemptions().distinctStories(SEEDS).stream().flatMap(String::lines)
+        }).withPreemptions().distinctTranscripts(SEEDS).stream().flatMap(String::lines)
                 .filter(line -> line.startsWith("data race"))
                 .map(line -> line.replaceAll("DataRaceTest.java:\\d+", "_"))
                 .collect(Collectors.toSet());
@@ -192,7 +192,7 @@ class DataRaceTest {
     @Test
     void aConstructorCanBePreempted() {
         assertEquals(Set.of("0", "7"),
-                new Simulation(() -> start("a", EscapesEarly::new)).withPreemptions().distinctStories(300));
+                new Simulation(() -> start("a", EscapesEarly::new)).withPreemptions().distinctTranscripts(300));
     }
 
     @Test
@@ -203,7 +203,7 @@ class DataRaceTest {
                 thread.join();
             }
             note(counts[2]);
-        }).withPreemptions().distinctStories(300));
+        }).withPreemptions().distinctTranscripts(300));
     }
 
     @Test
@@ -222,6 +222,6 @@ class DataRaceTest {
             synchronized (lock) {
                 lock.notify();
             }
-        }).distinctStories(SEEDS));
+        }).distinctTranscripts(SEEDS));
     }
 }

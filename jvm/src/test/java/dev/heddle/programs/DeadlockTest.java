@@ -3,7 +3,7 @@ package dev.heddle.programs;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,9 +23,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Threads that will wait forever are reported, with their stacks. */
 @ExtendWith(Rewritten.class)
 class DeadlockTest {
-    /** Returns the story without the numbers of lines and lambdas. */
+    /** Returns the transcript without the numbers of lines and lambdas. */
     private static String report(Simulation.Program main) {
-        return story(main).replaceAll("\\(DeadlockTest.java:\\d+\\)|\\$\\d+", "");
+        return transcript(main).replaceAll("\\(DeadlockTest.java:\\d+\\)|\\$\\d+", "");
     }
 
     private static void monitorFirst(Object monitor, Lock lock) throws InterruptedException {

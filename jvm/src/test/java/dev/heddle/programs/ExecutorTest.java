@@ -2,7 +2,7 @@ package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The JDK's pools and timers belong to a process, and run in virtual time. */
+/** The JDK's pools and timers belong to a process, and run in simulated time. */
 @ExtendWith(Rewritten.class)
 class ExecutorTest {
     private static void sleepOn(Executor executor, int tasks) {
@@ -46,20 +46,20 @@ class ExecutorTest {
     @Test
     void aPoolHasItsSize() {
         String threeAtOnce = "done at 2s\ndone at 2s\ndone at 2s\ndone at 4s";
-        assertEquals(threeAtOnce, story(() -> sleepOn(Executors.newFixedThreadPool(3), 4)));
-        assertEquals(threeAtOnce, story(() -> sleepOn(new ForkJoinPool(3), 4)));
-        assertEquals(threeAtOnce, story(() -> sleepOn(ForkJoinPool.commonPool(), 4)));
+        assertEquals(threeAtOnce, transcript(() -> sleepOn(Executors.newFixedThreadPool(3), 4)));
+        assertEquals(threeAtOnce, transcript(() -> sleepOn(new ForkJoinPool(3), 4)));
+        assertEquals(threeAtOnce, transcript(() -> sleepOn(ForkJoinPool.commonPool(), 4)));
     }
 
     @Test
     void everyMachineHasFourProcessors() {
-        assertEquals("4 3 4", story(() -> note(Runtime.getRuntime().availableProcessors() + " "
+        assertEquals("4 3 4", transcript(() -> note(Runtime.getRuntime().availableProcessors() + " "
                 + ForkJoinPool.getCommonPoolParallelism() + " " + new ForkJoinPool().getParallelism())));
     }
 
     @Test
     void scheduledTasksRunWhenTheyAreDue() {
-        assertEquals("tick at 1s\ntick at 4s\ntimer at 5s\ntick at 7s", story(() -> {
+        assertEquals("tick at 1s\ntick at 4s\ntimer at 5s\ntick at 7s", transcript(() -> {
             ScheduledExecutorService pool = Executors.newScheduledThreadPool(2);
             Future<?> ticks = pool.scheduleAtFixedRate(() -> noteTime("tick"), 1, 3, SECONDS);
             pool.schedule(() -> ticks.cancel(false), 8, SECONDS);
@@ -73,8 +73,8 @@ class ExecutorTest {
     }
 
     @Test
-    void theTimeoutsOfFuturesUseVirtualTime() {
-        assertEquals("TimeoutException at 1s\ndefault at 2s\nlater at 3s\nin time at 3s", story(() -> {
+    void theTimeoutsOfFuturesUseSimulatedTime() {
+        assertEquals("TimeoutException at 1s\ndefault at 2s\nlater at 3s\nin time at 3s", transcript(() -> {
             new CompletableFuture<>().orTimeout(1, SECONDS)
                     .whenComplete((result, thrown) -> noteTime(thrown.getClass().getSimpleName()));
             new CompletableFuture<>().completeOnTimeout("default", 2, SECONDS).thenAccept(Simulation::noteTime);
@@ -94,26 +94,26 @@ class ExecutorTest {
                 LockSupport.parkNanos(SECONDS.toNanos(1));
             }).sum() + " by " + threads.size());
         });
-        assertEquals("120 by 4", simulation.story());
-        List<String> stories = simulation.withSteps().stories(1, 2, 1);
-        assertEquals(stories.get(0), stories.get(2));
+        assertEquals("120 by 4", simulation.transcript());
+        List<String> transcripts = simulation.withSteps().transcripts(1, 2, 1);
+        assertEquals(transcripts.get(0), transcripts.get(2));
     }
 
     @Test
-    void asynchronousFilesUseTheThreadsOfTheirProcess(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("data"), "four");
+    void asynchronousFilesUseTheThreadsOfTheirProcess(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("data"), "four");
         assertEquals("4\n4", new Simulation(2, () -> {
             try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(file)) {
                 note(channel.read(ByteBuffer.allocate(8), 0).get());
             }
-        }).story());
+        }).transcript());
     }
 
     @Test
-    void theThreadsForDelaysAndFilesAreDaemons(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("data"), "four");
-        assertEquals("true true", delayRunsOnDaemon() + " " + readRunsOnDaemon(file), "on the real runtime");
-        assertEquals("true true", story(() -> note(delayRunsOnDaemon() + " " + readRunsOnDaemon(file))));
+    void theThreadsForDelaysAndFilesAreDaemons(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("data"), "four");
+        assertEquals("true true", delayRunsOnDaemon() + " " + readRunsOnDaemon(file), "without Heddle");
+        assertEquals("true true", transcript(() -> note(delayRunsOnDaemon() + " " + readRunsOnDaemon(file))));
     }
 
     private static boolean delayRunsOnDaemon() {
@@ -164,6 +164,6 @@ class ExecutorTest {
             note(slow.orTimeout(5, SECONDS).get());
             pool.shutdown();
             note(pool.awaitTermination(1, SECONDS));
-        }).withSteps().stories(1).get(0));
+        }).withSteps().transcripts(1).get(0));
     }
 }

@@ -2,7 +2,7 @@ package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -44,17 +44,17 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(Rewritten.class)
 class FileTest {
     private interface FileProgram {
-        Object runIn(Path folder) throws Exception;
+        Object runIn(Path directory) throws Exception;
     }
 
-    /** Runs a program in a folder that has the real file {@code old}: first simulated, and then for real. */
+    /** Runs a program in a directory that has the real file {@code old}: first simulated, and then for real. */
     private static void assertSameOnBoth(Path parent, FileProgram program) throws Exception {
-        Path folder = Files.createTempDirectory(parent, "both").toRealPath();
-        Files.writeString(folder.resolve("old"), "real");
-        String simulated = story(() -> note(String.valueOf(program.runIn(folder)).replace('\n', '|')));
-        assertEquals(List.of("old"), List.of(folder.toFile().list()));
-        assertEquals("real", Files.readString(folder.resolve("old")));
-        assertEquals(String.valueOf(program.runIn(folder)).replace('\n', '|'), simulated);
+        Path directory = Files.createTempDirectory(parent, "both").toRealPath();
+        Files.writeString(directory.resolve("old"), "real");
+        String simulated = transcript(() -> note(String.valueOf(program.runIn(directory)).replace('\n', '|')));
+        assertEquals(List.of("old"), List.of(directory.toFile().list()));
+        assertEquals("real", Files.readString(directory.resolve("old")));
+        assertEquals(String.valueOf(program.runIn(directory)).replace('\n', '|'), simulated);
     }
 
     @Test
@@ -62,22 +62,22 @@ class FileTest {
     void randomOperations(@TempDir Path parent) throws Exception {
         for (long seed = 1; seed <= 40; seed++) {
             long own = seed;
-            Path folder = Files.createDirectory(parent.resolve("seed" + seed)).toRealPath();
-            Files.writeString(folder.resolve("old"), "real");
+            Path directory = Files.createDirectory(parent.resolve("seed" + seed)).toRealPath();
+            Files.writeString(directory.resolve("old"), "real");
             List<String> simulated = new ArrayList<>();
-            new Simulation(() -> simulated.addAll(new RandomFileOperations(folder, own).run(300).lines().toList()))
-                    .stories(1);
-            assertEquals(List.of("old"), List.of(folder.toFile().list()));
-            assertIterableEquals(new RandomFileOperations(folder, own).run(300).lines().toList(), simulated,
+            new Simulation(() -> simulated.addAll(new RandomFileOperations(directory, own).run(300).lines().toList()))
+                    .transcripts(1);
+            assertEquals(List.of("old"), List.of(directory.toFile().list()));
+            assertIterableEquals(new RandomFileOperations(directory, own).run(300).lines().toList(), simulated,
                     "seed " + seed);
         }
     }
 
     @Test
     void temporaryFilesAndPermissions(@TempDir Path parent) throws Exception {
-        assertSameOnBoth(parent, folder -> {
-            Path file = Files.createTempFile(folder, "a", null);
-            File other = File.createTempFile("other", null, folder.toFile());
+        assertSameOnBoth(parent, directory -> {
+            Path file = Files.createTempFile(directory, "a", null);
+            File other = File.createTempFile("other", null, directory.toFile());
             return List.of(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)), other.isFile(),
                     other.setExecutable(true), other.canExecute(), Files.getOwner(file).getName(),
                     Files.getFileStore(file).getUsableSpace() > 0);
@@ -86,10 +86,10 @@ class FileTest {
 
     @Test
     void archives(@TempDir Path parent) throws Exception {
-        assertSameOnBoth(parent, folder -> {
-            Path jar = folder.resolve("new.jar");
+        assertSameOnBoth(parent, directory -> {
+            Path jar = directory.resolve("new.jar");
             try (FileSystem zip = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
-                Files.copy(folder.resolve("old"), zip.getPath("entry"));
+                Files.copy(directory.resolve("old"), zip.getPath("entry"));
             }
             try (ZipFile zip = new ZipFile(jar.toFile());
                     InputStream in = URI.create("jar:" + jar.toUri() + "!/entry").toURL().openStream()) {
@@ -100,11 +100,11 @@ class FileTest {
 
     @Test
     void watchers(@TempDir Path parent) throws Exception {
-        assertSameOnBoth(parent, folder -> {
+        assertSameOnBoth(parent, directory -> {
             List<String> events = new ArrayList<>();
-            try (WatchService service = folder.getFileSystem().newWatchService()) {
-                folder.register(service, ENTRY_CREATE, ENTRY_DELETE);
-                Thread mover = start("mover", () -> Files.move(folder.resolve("old"), folder.resolve("new")));
+            try (WatchService service = directory.getFileSystem().newWatchService()) {
+                directory.register(service, ENTRY_CREATE, ENTRY_DELETE);
+                Thread mover = start("mover", () -> Files.move(directory.resolve("old"), directory.resolve("new")));
                 while (events.size() < 2) {
                     WatchKey key = service.take();
                     key.pollEvents().forEach(event -> events.add(event.kind() + " " + event.context()));
@@ -118,8 +118,8 @@ class FileTest {
 
     @Test
     void callsByReflectionAndThroughHandles(@TempDir Path parent) throws Exception {
-        assertSameOnBoth(parent, folder -> {
-            try (RandomAccessFile file = new RandomAccessFile(folder.resolve("old").toFile(), "rw")) {
+        assertSameOnBoth(parent, directory -> {
+            try (RandomAccessFile file = new RandomAccessFile(directory.resolve("old").toFile(), "rw")) {
                 RandomAccessFile.class.getMethod("setLength", long.class).invoke(file, 2L);
                 return MethodHandleProxies.asInterfaceInstance(Callable.class, MethodHandles.publicLookup()
                         .bind(file, "length", MethodType.methodType(long.class))).call();
@@ -128,8 +128,8 @@ class FileTest {
     }
 
     @Test
-    void aNewFileHasTheVirtualTime() {
-        assertEquals("0 5000", story(() -> {
+    void aNewFileHasTheSimulatedTime() {
+        assertEquals("0 5000", transcript(() -> {
             Path file = Files.writeString(Path.of("lease"), "mine");
             long age = System.currentTimeMillis() - Files.getLastModifiedTime(file).toMillis();
             Thread.sleep(5_000);
@@ -145,24 +145,24 @@ class FileTest {
             }
             note(List.of(new File("/data").list()));
         });
-        assertEquals(6, listing.distinctStories(60).size());
-        assertEquals(listing.stories(7), listing.stories(7));
+        assertEquals(6, listing.distinctTranscripts(60).size());
+        assertEquals(listing.transcripts(7), listing.transcripts(7));
     }
 
     @Test
     void aFileWithoutPermissionCannotBeWritten() {
-        assertEquals("settings (Permission denied)", story(() -> {
+        assertEquals("settings (Permission denied)", transcript(() -> {
             assertTrue(Files.createFile(Path.of("settings")).toFile().setReadOnly());
             note(assertThrows(FileNotFoundException.class, () -> new FileOutputStream("settings")).getMessage());
         }));
     }
 
     @Test
-    void theAttributesOfARealJarStay(@TempDir Path folder) throws IOException {
-        Path jar = Files.writeString(folder.resolve("library.jar"), "real");
+    void theAttributesOfARealJarStay(@TempDir Path directory) throws IOException {
+        Path jar = Files.writeString(directory.resolve("library.jar"), "real");
         FileTime real = Files.getLastModifiedTime(jar);
         assertEquals("1000",
-                story(() -> note(Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000)).toFile().lastModified())));
+                transcript(() -> note(Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000)).toFile().lastModified())));
         assertEquals(real, Files.getLastModifiedTime(jar));
     }
 
@@ -181,8 +181,8 @@ class FileTest {
     }
 
     @Test
-    void aFinalizerDeletesNoRealFile(@TempDir Path folder) throws IOException {
-        File file = Files.createFile(folder.resolve("upload")).toFile();
+    void aFinalizerDeletesNoRealFile(@TempDir Path directory) throws IOException {
+        File file = Files.createFile(directory.resolve("upload")).toFile();
         new Upload(file).finalize();
         assertTrue(file.exists());
     }
@@ -190,6 +190,6 @@ class FileTest {
     @Test
     void aThreadThatWaitsForChangesEndsWithItsProcess() {
         assertEquals("",
-                new Simulation(() -> FileSystems.getDefault().newWatchService().take()).with("at 1s crash n1").story());
+                new Simulation(() -> FileSystems.getDefault().newWatchService().take()).with("at 1s crash n1").transcript());
     }
 }

@@ -2,7 +2,7 @@ package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.jvm.testing.Rewritten;
@@ -65,7 +65,7 @@ class LanguageTest {
 
     @Test
     void aSubclassOfThread() {
-        assertEquals("worker at 2s\noverridden", story(() -> {
+        assertEquals("worker at 2s\noverridden", transcript(() -> {
             Worker worker = new Worker();
             worker.start();
             worker.join();
@@ -75,7 +75,7 @@ class LanguageTest {
 
     @Test
     void methodReferencesThatAreBoundToASubclass() {
-        assertEquals("true worker", story(() -> {
+        assertEquals("true worker", transcript(() -> {
             Worker worker = new Worker();
             worker.start();
             BooleanSupplier alive = worker::isAlive;
@@ -90,7 +90,7 @@ class LanguageTest {
 
     @Test
     void methodsWithTheNamesOfInterceptedOnes() {
-        assertEquals("own sleep\nown name at 0s", story(() -> {
+        assertEquals("own sleep\nown name at 0s", transcript(() -> {
             Namesake.sleep(5_000);
             noteTime(new Namesake().getName());
         }));
@@ -98,7 +98,7 @@ class LanguageTest {
 
     @Test
     void wideFieldsAndCodeBeforeTheSuperConstructor() {
-        assertEquals("3 0.5 1", story(() -> {
+        assertEquals("3 0.5 1", transcript(() -> {
             Wide wide = new Wide();
             wide.number += 3;
             wide.fraction = 0.5;
@@ -108,7 +108,7 @@ class LanguageTest {
 
     @Test
     void catchAndFinallyBlocksRunForOrdinaryErrors() {
-        assertEquals("finally\ncaught", story(() -> {
+        assertEquals("finally\ncaught", transcript(() -> {
             try {
                 try {
                     throw new StackOverflowError();
@@ -123,6 +123,6 @@ class LanguageTest {
 
     @Test
     void theInitializerOfAnEnumReadsTheVirtualClock() {
-        assertEquals("1767225600000", story(() -> note(Registry.INSTANCE.createdMillis)));
+        assertEquals("1767225600000", transcript(() -> note(Registry.INSTANCE.createdMillis)));
     }
 }

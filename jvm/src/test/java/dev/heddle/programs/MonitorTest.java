@@ -3,7 +3,7 @@ package dev.heddle.programs;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -48,9 +48,9 @@ class MonitorTest {
     @Test
     void aWaitingHolderExcludesOthers() {
         String oneAfterTheOther = "in at 0s\nin at 2s";
-        assertEquals(oneAfterTheOther, story(() -> twice(this::holdThis)));
-        assertEquals(oneAfterTheOther, story(() -> twice(MonitorTest::holdClass)));
-        assertEquals(oneAfterTheOther, story(() -> twice(() -> {
+        assertEquals(oneAfterTheOther, transcript(() -> twice(this::holdThis)));
+        assertEquals(oneAfterTheOther, transcript(() -> twice(MonitorTest::holdClass)));
+        assertEquals(oneAfterTheOther, transcript(() -> twice(() -> {
             synchronized (this) {
                 holdThis();
             }
@@ -62,7 +62,7 @@ class MonitorTest {
         List<Supplier<Map<String, String>>> maps = List.of(
                 ConcurrentHashMap::new, () -> Collections.synchronizedMap(new HashMap<>()));
         for (Supplier<Map<String, String>> factory : maps) {
-            assertEquals("in at 0s\nvalue at 2s\nvalue at 2s", story(() -> {
+            assertEquals("in at 0s\nvalue at 2s\nvalue at 2s", transcript(() -> {
                 Map<String, String> map = factory.get();
                 twice(() -> noteTime(map.computeIfAbsent("key", key -> {
                     Simulation.unchecked(MonitorTest::holdAnything).run();
@@ -75,7 +75,7 @@ class MonitorTest {
     @Test
     @Tag("long")
     void aReleasedLockIsFreeWhileItsLastHolderWaits() {
-        assertEquals("in at 0s", story(() -> {
+        assertEquals("in at 0s", transcript(() -> {
             assertThrows(IllegalStateException.class, this::throwInside);
             start("other", this::holdThis);
             Thread.sleep(5_000);
@@ -84,7 +84,7 @@ class MonitorTest {
 
     @Test
     void aThreadHoldsManyLocks() {
-        assertEquals("in at 0s\nin at 2s", story(() -> twice(() -> {
+        assertEquals("in at 0s\nin at 2s", transcript(() -> twice(() -> {
             synchronized (this) {
                 nest(100);
             }
@@ -103,7 +103,7 @@ class MonitorTest {
 
     @Test
     void waitReleasesOnlyItsOwnLockAndTakesItAgain() {
-        assertEquals("notifies at 1s\nnotified at 3s\nouter lock at 3s", story(() -> {
+        assertEquals("notifies at 1s\nnotified at 3s\nouter lock at 3s", transcript(() -> {
             Object outer = new Object();
             Object inner = new Object();
             synchronized (outer) {
@@ -130,7 +130,7 @@ class MonitorTest {
 
     @Test
     void notifyWakesOneThreadAndNotifyAllTheOthers() {
-        assertEquals("woke at 1s\nwoke at 2s\nwoke at 2s", story(() -> {
+        assertEquals("woke at 1s\nwoke at 2s\nwoke at 2s", transcript(() -> {
             Object lock = new Object();
             for (int i = 0; i < 3; i++) {
                 start("waiter" + i, () -> {
@@ -151,7 +151,7 @@ class MonitorTest {
 
     @Test
     void waitAndNotifyNeedTheLock() {
-        assertEquals("refused twice", story(() -> {
+        assertEquals("refused twice", transcript(() -> {
             assertThrows(IllegalMonitorStateException.class, () -> wait());
             assertThrows(IllegalMonitorStateException.class, () -> notify());
             note("refused twice");
@@ -161,7 +161,7 @@ class MonitorTest {
     /** The first suspension starts a thread for the engine, and {@link Thread#start} locks the thread and its group. */
     @Test
     void aSuspendedThreadDoesNotHoldTheLocksThatTheJdkTookToSuspendIt() {
-        assertEquals("locked at 0s", story(() -> {
+        assertEquals("locked at 0s", transcript(() -> {
             Object own = new Object();
             ThreadGroup group = Thread.currentThread().getThreadGroup();
             CompletableFuture.runAsync(() -> {

@@ -3,7 +3,7 @@ package dev.heddle.programs;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -117,10 +117,10 @@ class OwnJvmTest {
 
     /** Returns the sorted notes of a program on two nodes. */
     private static List<String> onTwoNodes(Simulation.Program program) {
-        List<List<String>> stories = new Simulation(2, program).stories(1, 2).stream()
-                .map(story -> story.lines().sorted().toList()).toList();
-        assertEquals(stories.get(0), stories.get(1));
-        return stories.get(0);
+        List<List<String>> transcripts = new Simulation(2, program).transcripts(1, 2).stream()
+                .map(transcript -> transcript.lines().sorted().toList()).toList();
+        assertEquals(transcripts.get(0), transcripts.get(1));
+        return transcripts.get(0);
     }
 
     @Test
@@ -208,15 +208,15 @@ class OwnJvmTest {
                     ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()));
             assertEquals(3_000, ManagementFactory.getRuntimeMXBean().getUptime());
         });
-        List<String> stories = figures.stories(1, 2, 1);
-        assertEquals(stories.get(0), stories.get(2));
-        assertNotEquals(stories.get(0), stories.get(1));
-        assertFalse(stories.get(0).contains("\n"), stories.get(0));
+        List<String> transcripts = figures.transcripts(1, 2, 1);
+        assertEquals(transcripts.get(0), transcripts.get(2));
+        assertNotEquals(transcripts.get(0), transcripts.get(1));
+        assertFalse(transcripts.get(0).contains("\n"), transcripts.get(0));
     }
 
     @Test
     void computingTakesALittleTime() {
-        assertEquals("true true", story(() -> {
+        assertEquals("true true", transcript(() -> {
             long start = System.nanoTime();
             boolean advances = System.nanoTime() > start;
             for (int i = 0; i < 100_000; i++) {
@@ -228,7 +228,7 @@ class OwnJvmTest {
 
     @Test
     void garbageIsCollectedOnlyOnRequest() {
-        assertEquals("false\ncleaned\nremoved true", story(() -> {
+        assertEquals("false\ncleaned\nremoved true", transcript(() -> {
             ReferenceQueue<Object> queue = new ReferenceQueue<>();
             WeakReference<Object> weak = new WeakReference<>(new Object(), queue);
             Cleaner.create().register(new Object(), () -> {
@@ -244,8 +244,8 @@ class OwnJvmTest {
     }
 
     @Test
-    void aPipeWaitsInVirtualTime() {
-        assertEquals("5000", story(() -> {
+    void aPipeWaitsInSimulatedTime() {
+        assertEquals("5000", transcript(() -> {
             PipedOutputStream output = new PipedOutputStream();
             PipedInputStream input = new PipedInputStream(output);
             start("writer", () -> {
@@ -258,7 +258,7 @@ class OwnJvmTest {
 
     @Test
     void callsByReflectionAndThroughHandlesUseTheVirtualClock() {
-        assertEquals("true true at 200s", story(() -> {
+        assertEquals("true true at 200s", transcript(() -> {
             long start = System.currentTimeMillis();
             Thread.class.getMethod("sleep", long.class).invoke(null, 100_000L);
             Object lock = new Object();
@@ -297,7 +297,7 @@ class OwnJvmTest {
 
     @Test
     void theClassesOfAnotherLoaderUseTheVirtualClock() {
-        assertEquals("100 at 100s", story(() -> noteTime(
+        assertEquals("100 at 100s", transcript(() -> noteTime(
                 ((Callable<?>) new PluginLoader(null).copy(Sleeper.class.getName()).getConstructor().newInstance())
                         .call())));
     }
@@ -324,7 +324,7 @@ class OwnJvmTest {
 
     @Test
     void anotherLoaderMayHaveItsOwnCopyOfAClass() {
-        assertEquals("0 1", story(() -> {
+        assertEquals("0 1", transcript(() -> {
             PluginLoader loader = new PluginLoader(getClass().getClassLoader());
             Class<?> copy = loader.copy(Host.class.getName());
             countIn(loader);
@@ -337,8 +337,8 @@ class OwnJvmTest {
     }
 
     @Test
-    void theEntriesOfAnArchiveHaveTheVirtualTime() {
-        assertEquals("2026-01-01", story(() -> {
+    void theEntriesOfAnArchiveHaveTheSimulatedTime() {
+        assertEquals("2026-01-01", transcript(() -> {
             ZipEntry entry = new ZipEntry("a");
             try (ZipOutputStream zip = new ZipOutputStream(OutputStream.nullOutputStream())) {
                 zip.putNextEntry(entry);
@@ -349,7 +349,7 @@ class OwnJvmTest {
 
     @Test
     void theHttpClientAndServerOfTheJdkUseTheVirtualClock() {
-        assertEquals("timed out at 100s", story(() -> {
+        assertEquals("timed out at 100s", transcript(() -> {
             HttpServer server = HttpServer.create(new InetSocketAddress("localhost", 8080), 0);
             server.createContext("/", unanswered -> {});
             server.start();
@@ -367,12 +367,12 @@ class OwnJvmTest {
     @Test
     void eachProcessNumbersItsHttpClientsFromOne() {
         assertEquals("(1)\n(1)",
-                new Simulation(2, () -> note(HttpClient.newHttpClient().toString().replaceAll(".*\\(", "("))).story());
+                new Simulation(2, () -> note(HttpClient.newHttpClient().toString().replaceAll(".*\\(", "("))).transcript());
     }
 
     @Test
     void aProcessFindsItsOwnHandleAndBeans() {
-        assertEquals("2026-01-01T00:00:00Z\ntrue", story(() -> {
+        assertEquals("2026-01-01T00:00:00Z\ntrue", transcript(() -> {
             note(ProcessHandle.of(ProcessHandle.current().pid()).orElseThrow().info().startInstant().orElseThrow());
             note(ManagementFactory.getPlatformMBeanServer()
                     .isRegistered(ManagementFactory.getClassLoadingMXBean().getObjectName()));

@@ -2,7 +2,7 @@ package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -50,7 +50,7 @@ class OwnSettingsTest {
 
     /** Checks the note of each of two processes, in several executions. */
     private static void assertEachNotes(String expected, Simulation.Program program) {
-        assertEquals(expected + "\n" + expected, new Simulation(2, program).story());
+        assertEquals(expected + "\n" + expected, new Simulation(2, program).transcript());
     }
 
     @Test
@@ -155,7 +155,7 @@ class OwnSettingsTest {
 
     @Test
     void exceptionsArePrintedToTheStandardErrorOfTheProcess() {
-        String story = story(() -> {
+        String transcript = transcript(() -> {
             ByteArrayOutputStream printed = new ByteArrayOutputStream();
             System.setErr(new PrintStream(printed, true));
             new IOException("caught").printStackTrace();
@@ -164,7 +164,7 @@ class OwnSettingsTest {
             }).join();
             note(printed.toString().lines().filter(line -> !line.startsWith("\t")).toList());
         });
-        assertTrue(story.endsWith("[java.io.IOException: caught, Exception in thread \"worker\""
-                + " java.lang.IllegalStateException: uncaught]"), story);
+        assertTrue(transcript.endsWith("[java.io.IOException: caught, Exception in thread \"worker\""
+                + " java.lang.IllegalStateException: uncaught]"), transcript);
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The effects of a killed process and of a loss of power on files and connections. */
+/** The effects of a killed process and of a power loss on files and connections. */
 @ExtendWith(Rewritten.class)
 @Tag("long")
 class PowerLossTest {
@@ -40,13 +40,13 @@ class PowerLossTest {
     private static final String POWER_LOSS = KILL + " with power loss";
     private static final Path FILE = Path.of("/data/file");
 
-    /** Returns all that the next process may find in the folder, after the first one has run a program. */
+    /** Returns all that the next process may find in the directory, after the first one has run a program. */
     private static Set<String> leftBy(String crash, Program first) {
-        return stories(crash, first).stream().map(story -> story.replaceAll("n1 DISK .*\n", ""))
+        return transcripts(crash, first).stream().map(transcript -> transcript.replaceAll("n1 DISK .*\n", ""))
                 .collect(Collectors.toSet());
     }
 
-    private static Set<String> stories(String crash, Program first) {
+    private static Set<String> transcripts(String crash, Program first) {
         return new Simulation(() -> {
             if (SimulatedProcess.current().node().incarnation() == 1) {
                 force(Files.createDirectories(FILE.getParent()));
@@ -59,7 +59,7 @@ class PowerLossTest {
                 files.add(name + "=" + Files.readString(FILE.resolveSibling(name)).replaceAll("(.)\\1*+", "$1"));
             }
             note(files);
-        }).with(crash, "at 200s recover n1").distinctStories(80);
+        }).with(crash, "at 200s recover n1").distinctTranscripts(80);
     }
 
     private static void force(Path path) throws IOException {
@@ -104,7 +104,7 @@ class PowerLossTest {
     }
 
     @Test
-    void aRenameNeedsItsFolderForced() {
+    void aRenameNeedsItsDirectoryForced() {
         Program replace = () -> {
             force(Files.writeString(FILE, "a"));
             force(Files.writeString(FILE.resolveSibling("next"), "b"));
@@ -121,13 +121,13 @@ class PowerLossTest {
     void theLogNamesEachFileThatHasLostSomething() {
         assertEquals(Set.of("[file=a]", "n1 DISK /data/file lost its creation\n[]",
                 "n1 DISK /data/file lost unforced writes (size 0 instead of 1)\n[file=]"),
-                stories(POWER_LOSS, () -> Files.writeString(FILE, "a")));
+                transcripts(POWER_LOSS, () -> Files.writeString(FILE, "a")));
         assertEquals(Set.of("[file=b]", "n1 DISK /data/file lost unforced writes\n[file=a]"),
-                stories(POWER_LOSS, () -> {
+                transcripts(POWER_LOSS, () -> {
                     force(Files.writeString(FILE, "a"));
                     Files.writeString(FILE, "b", WRITE);
                 }));
-        assertEquals(Set.of("[]", "n1 DISK /data/file lost its deletion\n[file=a]"), stories(POWER_LOSS, () -> {
+        assertEquals(Set.of("[]", "n1 DISK /data/file lost its deletion\n[file=a]"), transcripts(POWER_LOSS, () -> {
             force(Files.writeString(FILE, "a"));
             Files.delete(FILE);
         }));
@@ -139,7 +139,7 @@ class PowerLossTest {
         assertEquals(Set.of("[file=a]", "n1 DISK /data/file lost " + writes + "\n[file=]",
                 "n1 DISK /data/next lost its renaming to /data/file\n[next=a]",
                 "n1 DISK /data/next lost its renaming to /data/file and " + writes + "\n[next=]"),
-                stories(POWER_LOSS, () -> {
+                transcripts(POWER_LOSS, () -> {
                     force(Files.createFile(FILE.resolveSibling("next")));
                     Files.move(Files.writeString(FILE.resolveSibling("next"), "a"), FILE);
                 }));
@@ -148,7 +148,7 @@ class PowerLossTest {
     @Test
     void theLogLeavesOutTheWorkingDirectory() {
         assertEquals(Set.of("", "n1 DISK file lost its creation"),
-                new Simulation(() -> Files.createFile(Path.of("file"))).with(POWER_LOSS).distinctStories(20));
+                new Simulation(() -> Files.createFile(Path.of("file"))).with(POWER_LOSS).distinctTranscripts(20));
     }
 
     @Test
@@ -173,13 +173,13 @@ class PowerLossTest {
                 note(Files.readString(Path.of("mapped")));
             }
         }).with(KILL, "at 2s recover n1", "at 100s crash n1 with power loss", "at 101s recover n1")
-                .distinctStories(20));
+                .distinctTranscripts(20));
     }
 
     @Test
     void aCrashReleasesLocks() {
         assertEquals("true\ntrue", new Simulation(() -> note(FileChannel.open(Path.of("lock"), CREATE, WRITE).tryLock()
-                .isValid())).with(KILL, "at 2s recover n1").story());
+                .isValid())).with(KILL, "at 2s recover n1").transcript());
     }
 
     @Test
@@ -190,9 +190,9 @@ class PowerLossTest {
             note(assertThrows(IOException.class, () -> Files.writeString(FILE, "a")).getMessage());
         };
         assertEquals("/data/file: Input/output error (injected by Heddle)",
-                new Simulation(write).with("at 1s storage-error n1 write").story());
+                new Simulation(write).with("at 1s storage-error n1 write").transcript());
         assertEquals("/data/file: No space left on device (injected by Heddle)",
-                new Simulation(write).with("at 1s storage-error n1 full").story());
+                new Simulation(write).with("at 1s storage-error n1 full").transcript());
     }
 
     // ---- connections ----
@@ -201,7 +201,7 @@ class PowerLossTest {
         void use(Socket socket) throws Exception;
     }
 
-    /** Returns the story of n2, which uses a connection to n1 and then waits for bytes. */
+    /** Returns the transcript of n2, which uses a connection to n1 and then waits for bytes. */
     private static String client(Client client, String... schedule) {
         return new Simulation(2, () -> {
             if (SimulatedProcess.current().node().index() == 0) {
@@ -215,7 +215,7 @@ class PowerLossTest {
             } catch (SocketException e) {
                 noteTime("failed");
             }
-        }).with(schedule).story();
+        }).with(schedule).transcript();
     }
 
     private static void writeLater(Socket socket) throws Exception {
@@ -253,7 +253,7 @@ class PowerLossTest {
     void theNumberOfARealFileDoesNotDependOnEarlierLookups() {
         Program showNumber = () -> note(Files.getAttribute(Path.of("pom.xml"), "unix:ino"));
 
-        assertEquals(Simulation.story(showNumber), Simulation.story(() -> {
+        assertEquals(Simulation.transcript(showNumber), Simulation.transcript(() -> {
             Files.size(Path.of("src"));
             showNumber.run();
         }));
@@ -261,7 +261,7 @@ class PowerLossTest {
 
     @Test
     void aClientWhoseAnswerIsLostWithThePowerAsksAgain() {
-        String story = new Simulation(2, () -> {
+        String transcript = new Simulation(2, () -> {
             if (SimulatedProcess.current().node().index() == 0) {
                 new ServerSocket(9000);
                 Thread.sleep(300_000);
@@ -270,7 +270,7 @@ class PowerLossTest {
                 new Socket("n1", 9000).close();
                 note("connected");
             }
-        }).with("at 0.1s cut n1 -> n2", POWER_LOSS, "at 40s heal n1 -> n2", "at 50s recover n1").story();
-        assertEquals("connected", story);
+        }).with("at 0.1s cut n1 -> n2", POWER_LOSS, "at 40s heal n1 -> n2", "at 50s recover n1").transcript();
+        assertEquals("connected", transcript);
     }
 }

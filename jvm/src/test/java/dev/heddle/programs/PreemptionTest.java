@@ -51,13 +51,13 @@ class PreemptionTest {
 
     @Test
     void aSearchLosesAnUpdateOnlyByPreemption() {
-        assertEquals(Set.of("4"), twoThreads(Account::deposit).distinctStories(SEEDS));
-        assertNotEquals(Set.of("4"), twoThreads(Account::deposit).withPreemptions().distinctStories(SEEDS));
+        assertEquals(Set.of("4"), twoThreads(Account::deposit).distinctTranscripts(SEEDS));
+        assertNotEquals(Set.of("4"), twoThreads(Account::deposit).withPreemptions().distinctTranscripts(SEEDS));
     }
 
     @Test
     void aLockPreventsTheLostUpdate() {
-        assertEquals(Set.of("4"), twoThreads(Account::depositSafely).withPreemptions().distinctStories(SEEDS));
+        assertEquals(Set.of("4"), twoThreads(Account::depositSafely).withPreemptions().distinctTranscripts(SEEDS));
     }
 
     @Test
@@ -72,19 +72,19 @@ class PreemptionTest {
                     }
                 });
             }
-        }).withPreemptions().distinctStories(SEEDS));
+        }).withPreemptions().distinctTranscripts(SEEDS));
     }
 
     @Test
     void aPreemptionLosesAnUpdateOfAnArrayThatStandsForAVariable() {
-        Set<String> stories = new Simulation(() -> {
+        Set<String> transcripts = new Simulation(() -> {
             int[] count = {0};
             for (Thread thread : List.of(start("a", () -> count[0]++), start("b", () -> count[0]++))) {
                 thread.join();
             }
             note(count[0]);
-        }).with("at 0s preempt n1/a at PreemptionTest.java:82 #2").distinctStories(10);
-        assertTrue(stories.contains("1"), stories::toString);
+        }).with("at 0s preempt n1/a at PreemptionTest.java:82 #2").distinctTranscripts(10);
+        assertTrue(transcripts.contains("1"), transcripts::toString);
     }
 
     @Test
@@ -101,16 +101,16 @@ class PreemptionTest {
                 done[0] = true;
             }).join();
             note(sum[0] + " " + half[0] + " " + texts[0][0] + " " + done[0]);
-        }).withPreemptions().story());
+        }).withPreemptions().transcript());
     }
 
     @Test
     void aScheduleNamesThePlace() {
         String write = "PreemptionTest.java:30";
-        Set<String> stories = twoThreads(Account::deposit).with("at 0s preempt n1/a at " + write).withSteps()
-                .distinctStories(10);
-        assertTrue(stories.stream().allMatch(story -> story.contains("resume at " + write)), stories::toString);
-        assertTrue(stories.stream().anyMatch(story -> story.endsWith("\n2")), stories::toString);
+        Set<String> transcripts = twoThreads(Account::deposit).with("at 0s preempt n1/a at " + write).withSteps()
+                .distinctTranscripts(10);
+        assertTrue(transcripts.stream().allMatch(transcript -> transcript.contains("resume at " + write)), transcripts::toString);
+        assertTrue(transcripts.stream().anyMatch(transcript -> transcript.endsWith("\n2")), transcripts::toString);
     }
 
     /** Another thread would block for real, because the lock of a synchronized method of the JDK is not simulated. */
@@ -120,6 +120,6 @@ class PreemptionTest {
         assertEquals(Set.of("4"), twoThreads(account -> table.compute("key", (key, value) -> {
             account.deposit();
             return key;
-        })).withPreemptions().distinctStories(SEEDS));
+        })).withPreemptions().distinctTranscripts(SEEDS));
     }
 }

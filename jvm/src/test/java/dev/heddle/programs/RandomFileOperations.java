@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class RandomFileOperations {
     private static final List<String> NAMES = List.of("a", "b", "c", "old", "a/a", "a/b", "b/a", "a/../c", "a/b/c");
 
-    private final Path folder;
+    private final Path directory;
     private final Random random;
     private final List<RandomAccessFile> open = new ArrayList<>();
 
@@ -35,8 +35,8 @@ final class RandomFileOperations {
         Object apply(Path first, Path second) throws Exception;
     }
 
-    RandomFileOperations(Path folder, long seed) {
-        this.folder = folder;
+    RandomFileOperations(Path directory, long seed) {
+        this.directory = directory;
         random = new Random(seed);
     }
 
@@ -59,11 +59,11 @@ final class RandomFileOperations {
         for (RandomAccessFile file : open) {
             file.close();
         }
-        return results.toString().replace(folder.toString(), "");
+        return results.toString().replace(directory.toString(), "");
     }
 
     private Path anyPath() {
-        return folder.resolve(NAMES.get(random.nextInt(NAMES.size())));
+        return directory.resolve(NAMES.get(random.nextInt(NAMES.size())));
     }
 
     private byte[] anyBytes() {
@@ -112,9 +112,9 @@ final class RandomFileOperations {
                 },
                 (path, other) -> {
                     try (FileChannel from = new FileInputStream(path.toFile()).getChannel();
-                            FileChannel to = FileChannel.open(folder.resolve("copy"), CREATE, WRITE)) {
+                            FileChannel to = FileChannel.open(directory.resolve("copy"), CREATE, WRITE)) {
                         return from.transferTo(1, 20_000, to) + " " + to.transferFrom(from, 0, 100) + " "
-                                + Arrays.hashCode(Files.readAllBytes(folder.resolve("copy")));
+                                + Arrays.hashCode(Files.readAllBytes(directory.resolve("copy")));
                     }
                 });
     }
@@ -137,7 +137,7 @@ final class RandomFileOperations {
                 (path, other) -> Files.getLastModifiedTime(Files.setLastModifiedTime(path, FileTime.fromMillis(1_500))),
                 (path, other) -> Stream.ofNullable(path.toFile().list()).flatMap(Stream::of).sorted().toList(),
                 (path, other) -> {
-                    try (Stream<Path> all = Files.walk(folder)) {
+                    try (Stream<Path> all = Files.walk(directory)) {
                         return all.sorted().toList();
                     }
                 });

@@ -1,7 +1,7 @@
 package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,7 +44,7 @@ class RefusalTest {
             "opened a socket that is asynchronous, or neither TCP nor UDP, which Heddle does not simulate";
 
     private static void assertRefused(String what, Program program) {
-        String story = story(() -> {
+        String transcript = transcript(() -> {
             try {
                 program.run();
             } catch (Throwable swallowed) {
@@ -53,17 +53,17 @@ class RefusalTest {
             note("went on");
         });
         assertEquals("refused: n1 " + what + " (at RefusalTest.lambda(RefusalTest.java))",
-                story.replaceAll("\\$\\w+\\$\\d+|:\\d+", ""));
+                transcript.replaceAll("\\$\\w+\\$\\d+|:\\d+", ""));
     }
 
     /** Checks that a call throws an ordinary exception, which rejects the execution only if nobody catches it. */
     private static void assertDenied(String what, Class<? extends Throwable> expected, Program program) {
-        assertEquals("went on", story(() -> {
+        assertEquals("went on", transcript(() -> {
             assertThrows(expected, program::run);
             note("went on");
         }));
         assertEquals("refused: n1 " + what + " (at RefusalTest.lambda(RefusalTest.java))",
-                story(program).replaceAll("\\$\\w+\\$\\d+|:\\d+", ""));
+                transcript(program).replaceAll("\\$\\w+\\$\\d+|:\\d+", ""));
     }
 
     @Test
@@ -104,7 +104,7 @@ class RefusalTest {
             System.setProperty("heddle.allowNative", "snappy, packer");
             System.load(Files.copy(original, Path.of("/libpacker.so")).toString());
             note("loaded");
-        }).story());
+        }).transcript());
         assertTrue(Files.readString(Path.of("/proc/self/maps")).contains("heddle-native-"));
         assertDenied("loaded native code", UnsatisfiedLinkError.class, () -> {
             System.setProperty("heddle.allowNative", "packer");
@@ -120,7 +120,7 @@ class RefusalTest {
 
     @Test
     void noNameServerIsAsked() {
-        assertEquals("127.0.0.1\nexample.org: no simulated node or service has this name", story(() -> {
+        assertEquals("127.0.0.1\nexample.org: no simulated node or service has this name", transcript(() -> {
             note(InetAddress.getByName("localhost").getHostAddress());
             note(assertThrows(UnknownHostException.class, () -> InetAddress.getByName("example.org")).getMessage());
         }));
@@ -196,9 +196,9 @@ class RefusalTest {
         }.findClass("dev.heddle.programs.Huge");
 
         for (Program define : List.<Program>of(inPlugin, () -> MethodHandles.lookup().defineClass(bytes))) {
-            String story = story(() -> assertThrows(ClassFormatError.class, define::run));
-            assertTrue(story.matches("refused: the application defined a class that Heddle cannot rewrite.*Huge.*"),
-                    story);
+            String transcript = transcript(() -> assertThrows(ClassFormatError.class, define::run));
+            assertTrue(transcript.matches("refused: the application defined a class that Heddle cannot rewrite.*Huge.*"),
+                    transcript);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -56,10 +56,10 @@ class SeedTest {
     }
 
     private static void assertFollowsSeed(Program program) {
-        List<String> stories = new Simulation(program).stories(1, 2, 3, 4, 1, 2, 3, 4);
-        assertEquals(stories.subList(0, 4), stories.subList(4, 8));
-        assertEquals(stories.get(2), new Simulation(program).stories(3).get(0));
-        assertNotEquals(1, Set.copyOf(stories).size(), stories.get(0));
+        List<String> transcripts = new Simulation(program).transcripts(1, 2, 3, 4, 1, 2, 3, 4);
+        assertEquals(transcripts.subList(0, 4), transcripts.subList(4, 8));
+        assertEquals(transcripts.get(2), new Simulation(program).transcripts(3).get(0));
+        assertNotEquals(1, Set.copyOf(transcripts).size(), transcripts.get(0));
     }
 
     @Test
@@ -104,7 +104,7 @@ class SeedTest {
 
     @Test
     void theHashesOfEnumsAndClassesFollowFromTheirNames() {
-        assertEquals("1651682815 1339641284", story(() -> note(Color.GREEN.hashCode() + " " + Item.class.hashCode())));
+        assertEquals("1651682815 1339641284", transcript(() -> note(Color.GREEN.hashCode() + " " + Item.class.hashCode())));
     }
 
     @Test
@@ -125,6 +125,6 @@ class SeedTest {
 
     @Test
     void aGeneratorWithASeedIsLeftAlone() {
-        assertEquals(String.valueOf(new Random(7).nextLong()), story(() -> note(new Random(7).nextLong())));
+        assertEquals(String.valueOf(new Random(7).nextLong()), transcript(() -> note(new Random(7).nextLong())));
     }
 }

@@ -2,7 +2,7 @@ package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static dev.heddle.programs.TcpPrograms.anyPort;
 import static dev.heddle.programs.TcpPrograms.assertOnBoth;
 import static dev.heddle.programs.TcpPrograms.assertSameOnBoth;
@@ -103,7 +103,7 @@ class SocketChannelTest {
     /** This program is only simulated, because a real thread cannot know that another one has begun to select. */
     @Test
     void aSelectionIgnoresLaterChangesOfInterest() {
-        assertEquals("0; 1", story(() -> note(connectedChannels((client, server) -> {
+        assertEquals("0; 1", transcript(() -> note(connectedChannels((client, server) -> {
             try (Selector selector = Selector.open()) {
                 SelectionKey key = client.configureBlocking(false).register(selector, 0);
                 start("writer", () -> {

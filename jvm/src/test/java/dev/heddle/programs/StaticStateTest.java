@@ -3,7 +3,7 @@ package dev.heddle.programs;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -83,9 +83,9 @@ class StaticStateTest {
         static final Limit DEFAULT = new Limit(3);
     }
 
-    /** Returns the story of two nodes, of which one is restarted. Each process must tell the same lines. */
+    /** Returns the transcript of two nodes, of which one is restarted. Each process must tell the same lines. */
     private static String inEachProcess(Simulation.Program program) {
-        List<String> lines = new Simulation(2, program).with("at 5s crash n1", "at 6s recover n1").story().lines()
+        List<String> lines = new Simulation(2, program).with("at 5s crash n1", "at 6s recover n1").transcript().lines()
                 .toList();
         assertEquals(Collections.nCopies(3, lines.get(0)), lines);
         return lines.get(0);
@@ -176,13 +176,13 @@ class StaticStateTest {
     @Test
     void constantsKeepTheirIdentity() {
         List<Limit> seen = new ArrayList<>();
-        new Simulation(2, () -> seen.add(Limit.DEFAULT)).stories(1, 2);
+        new Simulation(2, () -> seen.add(Limit.DEFAULT)).transcripts(1, 2);
         assertEquals(4, seen.stream().filter(limit -> limit == seen.get(0)).count());
     }
 
     @Test
     void otherThreadsWaitForTheInitializer() {
-        assertEquals("initializing at 0s\n7 at 2s\n7 at 2s", story(() -> {
+        assertEquals("initializing at 0s\n7 at 2s\n7 at 2s", transcript(() -> {
             start("a", () -> noteTime(Slow.value));
             start("b", () -> noteTime(Slow.value));
         }));
@@ -234,7 +234,7 @@ class StaticStateTest {
             System.out.print("own");
             note(own);
         }));
-        assertEquals("n1 OUT logged", story(() -> System.out.println("logged")));
+        assertEquals("n1 OUT logged", transcript(() -> System.out.println("logged")));
     }
 
     @Test
@@ -267,12 +267,12 @@ class StaticStateTest {
             name.set(null, name.get(null) + "b");
             note(Reflected.count + " " + MethodHandleProxies.asInterfaceInstance(IntSupplier.class, getter).getAsInt()
                     + " " + Reflected.class.getDeclaredField("count").getLong(null) + " " + Reflected.name);
-        }).story());
+        }).transcript());
     }
 
     @Test
     void reflectionShowsAClassAsItWasCompiled() {
-        assertEquals("[] true", story(() -> note(List.of(Started.class.getDeclaredMethods()) + " "
+        assertEquals("[] true", transcript(() -> note(List.of(Started.class.getDeclaredMethods()) + " "
                 + Modifier.isFinal(Started.class.getDeclaredField("AT_MILLIS").getModifiers()))));
     }
 
@@ -287,11 +287,11 @@ class StaticStateTest {
                 Contended.sum++;
             }
             note(Contended.sum);
-        }).stories(1, 2, 3, 4, 5);
+        }).transcripts(1, 2, 3, 4, 5);
         ExecutorService workers = Executors.newFixedThreadPool(3);
         try {
-            for (Future<List<String>> stories : workers.invokeAll(Collections.nCopies(3, simulation))) {
-                assertEquals(Collections.nCopies(5, "200000"), stories.get());
+            for (Future<List<String>> transcripts : workers.invokeAll(Collections.nCopies(3, simulation))) {
+                assertEquals(Collections.nCopies(5, "200000"), transcripts.get());
             }
         } finally {
             workers.shutdown();

@@ -1,7 +1,7 @@
 package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.jvm.testing.Simulation.Program;
@@ -26,12 +26,12 @@ final class TcpPrograms {
 
     static void assertOnBoth(String expected, Callable<?> program) {
         assertEquals(expected, outcome(program), "real");
-        assertEquals(expected, story(() -> note(outcome(program))), "simulated");
+        assertEquals(expected, transcript(() -> note(outcome(program))), "simulated");
     }
 
     /** Compares the two outcomes only with each other, for details that may differ between versions of the JDK. */
     static void assertSameOnBoth(Callable<?> program) throws Exception {
-        assertEquals(String.valueOf(program.call()), story(() -> note(program.call())));
+        assertEquals(String.valueOf(program.call()), transcript(() -> note(program.call())));
     }
 
     /** Returns the result of a program, or the class and the message of its exception. */

@@ -2,7 +2,7 @@ package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static dev.heddle.programs.TcpPrograms.anyPort;
 import static dev.heddle.programs.TcpPrograms.assertOnBoth;
 import static dev.heddle.programs.TcpPrograms.assertSameOnBoth;
@@ -134,7 +134,7 @@ class TcpTest {
     /** This program is only simulated, because a real port may belong to another program. */
     @Test
     void anEphemeralPortIsFree() {
-        assertEquals("true", story(() -> {
+        assertEquals("true", transcript(() -> {
             try (ServerSocket first = listen();
                     ServerSocket next = new ServerSocket(first.getLocalPort() + 1);
                     ServerSocket third = listen()) {
@@ -196,7 +196,7 @@ class TcpTest {
         for (long seed = 1; seed <= 150; seed++) {
             long own = seed;
             List<String> simulated = new ArrayList<>();
-            new Simulation(() -> simulated.addAll(RandomSocketOperations.run(own, 100))).stories(1);
+            new Simulation(() -> simulated.addAll(RandomSocketOperations.run(own, 100))).transcripts(1);
             assertIterableEquals(RandomSocketOperations.run(seed, 100), simulated, "seed " + seed);
         }
     }

@@ -2,7 +2,7 @@ package dev.heddle.programs;
 
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static dev.heddle.jvm.testing.Simulation.unchecked;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -33,7 +33,7 @@ class ThreadListTest {
             daemon.setDaemon(true);
             daemon.start();
             program.run();
-        }).story());
+        }).transcript());
     }
 
     private static void sleeps() throws InterruptedException {
@@ -63,7 +63,7 @@ class ThreadListTest {
 
     @Test
     void aThreadOfTheApplicationSeesTheMainThread() {
-        assertEquals("[main, own]", story(() -> start("own", () -> {
+        assertEquals("[main, own]", transcript(() -> start("own", () -> {
             Thread[] threads = new Thread[100];
             note(names(threads, Thread.enumerate(threads)));
         }).join()));
@@ -88,7 +88,7 @@ class ThreadListTest {
     @Test
     @SuppressWarnings("removal")
     void aGroupHasOnlyItsOwnThreadsAndCanBeDestroyedAfterTheirEnd() {
-        assertEquals("[a, b] [a]\n0 null", story(() -> {
+        assertEquals("[a, b] [a]\n0 null", transcript(() -> {
             ThreadGroup outer = new ThreadGroup("outer");
             Thread a = new Thread(outer, unchecked(ThreadListTest::sleeps), "a");
             Thread b = new Thread(new ThreadGroup(outer, "inner"), unchecked(ThreadListTest::sleeps), "b");
@@ -106,7 +106,7 @@ class ThreadListTest {
 
     @Test
     void theManagementBeanFindsThreadsThatWaitForEachOther() {
-        assertEquals("null\n2 null", story(() -> {
+        assertEquals("null\n2 null", transcript(() -> {
             ThreadMXBean bean = ManagementFactory.getThreadMXBean();
             List<Lock> locks = List.of(new ReentrantLock(), new ReentrantLock());
             for (int i : List.of(0, 1)) {

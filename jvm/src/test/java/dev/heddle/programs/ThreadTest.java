@@ -3,7 +3,7 @@ package dev.heddle.programs;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -33,7 +33,7 @@ class ThreadTest {
 
     @Test
     void aThreadGoesThroughItsStates() {
-        assertEquals("NEW false\nRUNNABLE true\nTIMED_WAITING true\nWAITING true\nTERMINATED false", story(() -> {
+        assertEquals("NEW false\nRUNNABLE true\nTIMED_WAITING true\nWAITING true\nTERMINATED false", transcript(() -> {
             Semaphore semaphore = new Semaphore(0);
             Thread thread = new Thread(Simulation.unchecked(() -> {
                 Thread.sleep(2_000);
@@ -56,7 +56,7 @@ class ThreadTest {
         assertEquals(Set.of("a\nb", "b\na"), new Simulation(() -> {
             start("a", () -> note("a"));
             start("b", () -> note("b"));
-        }).distinctStories(20));
+        }).distinctTranscripts(20));
     }
 
     @Test
@@ -78,7 +78,7 @@ class ThreadTest {
             Thread thread = new Thread();
             note(String.join(" ", thread.getName(), Executors.newCachedThreadPool().submit(name).get(),
                     ofForkJoin.get(), ofTimer.get(), String.valueOf(id(thread))));
-        }).story());
+        }).transcript());
     }
 
     @SuppressWarnings("deprecation")
@@ -88,7 +88,7 @@ class ThreadTest {
 
     @Test
     void anUncaughtExceptionIsAFailureUnlessThereIsAHandler() {
-        assertEquals("uncaught in n1/a: java.io.IOException: first\ntrue\nhandled second", story(() -> {
+        assertEquals("uncaught in n1/a: java.io.IOException: first\ntrue\nhandled second", transcript(() -> {
             start("a", () -> {
                 throw new IOException("first");
             }).join();
@@ -109,15 +109,15 @@ class ThreadTest {
             note("main " + local.get());
             local.set("set");
             start("child", () -> note("child " + local.get()));
-        }).story());
+        }).transcript());
         assertNull(local.get());
     }
 
     /** Java 17 has no virtual threads, so the same program uses ordinary threads there. */
     @Test
-    void virtualThreadsWaitInVirtualTime() {
+    void virtualThreadsWaitInSimulatedTime() {
         String line = HAS_VIRTUAL_THREADS + " at 3s";
-        assertEquals(String.join("\n", line, line, "ended at 3s"), story(() -> {
+        assertEquals(String.join("\n", line, line, "ended at 3s"), transcript(() -> {
             ExecutorService executor = HAS_VIRTUAL_THREADS
                     ? (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null)
                     : Executors.newCachedThreadPool();
@@ -135,7 +135,7 @@ class ThreadTest {
 
     @Test
     void anInterruptBeforeTheStartIsKept() {
-        assertEquals("true\ntrue\nfalse", story(() -> {
+        assertEquals("true\ntrue\nfalse", transcript(() -> {
             Thread thread = new Thread(() -> note(Thread.interrupted()));
             thread.interrupt();
             thread.start();
@@ -147,7 +147,7 @@ class ThreadTest {
 
     @Test
     void aGroupInterruptsItsThreadsAndHandlesTheirExceptions() {
-        assertEquals("handled sleep interrupted", story(() -> {
+        assertEquals("handled sleep interrupted", transcript(() -> {
             ThreadGroup group = new ThreadGroup("workers") {
                 @Override
                 public void uncaughtException(Thread thread, Throwable thrown) {
@@ -162,7 +162,7 @@ class ThreadTest {
 
     @Test
     void aThreadThatYieldsIsRunnable() {
-        assertEquals("RUNNABLE", story(() -> {
+        assertEquals("RUNNABLE", transcript(() -> {
             Thread thread = start("spinner", () -> {
                 while (!Thread.interrupted()) {
                     Thread.yield();

@@ -3,7 +3,7 @@ package dev.heddle.programs;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.start;
-import static dev.heddle.jvm.testing.Simulation.story;
+import static dev.heddle.jvm.testing.Simulation.transcript;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Waiting takes virtual time, and ends by a timeout, by another thread or by an interrupt. */
+/** Waiting takes simulated time, and ends by a timeout, by another thread or by an interrupt. */
 @ExtendWith(Rewritten.class)
 class WaitingTest {
     /** Returns the ways to wait for seven seconds that end with an exception if the thread is interrupted. */
@@ -98,7 +98,7 @@ class WaitingTest {
     @Test
     void everyTimeoutIsExact() {
         // The second reading of the clock takes one nanosecond.
-        waits().forEach((name, wait) -> assertEquals("7000000001", story(() -> {
+        waits().forEach((name, wait) -> assertEquals("7000000001", transcript(() -> {
             long start = System.nanoTime();
             wait.run();
             note(System.nanoTime() - start);
@@ -107,7 +107,7 @@ class WaitingTest {
 
     @Test
     void anInterruptEndsEveryWait() {
-        waits().forEach((name, wait) -> assertEquals("interrupted, status false at 2s", story(() -> {
+        waits().forEach((name, wait) -> assertEquals("interrupted, status false at 2s", transcript(() -> {
             Thread waiter = start("waiter", () -> noteInterrupt(wait));
             Thread.sleep(2_000);
             waiter.interrupt();
@@ -116,7 +116,7 @@ class WaitingTest {
 
     @Test
     void anEarlierInterruptPreventsEveryWait() {
-        waits().forEach((name, wait) -> assertEquals("interrupted, status false at 0s", story(() -> {
+        waits().forEach((name, wait) -> assertEquals("interrupted, status false at 0s", transcript(() -> {
             Thread.currentThread().interrupt();
             noteInterrupt(wait);
         }), name));
@@ -132,7 +132,7 @@ class WaitingTest {
 
     @Test
     void anUninterruptibleWaitKeepsTheStatus() {
-        assertEquals("seen by main: true\nstatus true at 5s", story(() -> {
+        assertEquals("seen by main: true\nstatus true at 5s", transcript(() -> {
             Object lock = new Object();
             synchronized (lock) {
                 Thread waiter = start("waiter", () -> {
@@ -153,12 +153,12 @@ class WaitingTest {
         assertEquals("false\nfalse", new Simulation(2, () -> {
             note(Thread.currentThread().isInterrupted());
             Thread.currentThread().interrupt();
-        }).story());
+        }).transcript());
     }
 
     @Test
     void aWaitThatEndsEarlyCancelsItsTimeout() {
-        assertEquals("true at 2s\nslept at 12s", story(() -> {
+        assertEquals("true at 2s\nslept at 12s", transcript(() -> {
             CountDownLatch latch = new CountDownLatch(1);
             start("opener", () -> {
                 Thread.sleep(2_000);
@@ -172,7 +172,7 @@ class WaitingTest {
 
     @Test
     void aThreadKeepsOnePermit() {
-        assertEquals("first at 0s\nsecond at 7s", story(() -> {
+        assertEquals("first at 0s\nsecond at 7s", transcript(() -> {
             LockSupport.unpark(Thread.currentThread());
             LockSupport.unpark(Thread.currentThread());
             LockSupport.parkNanos(SECONDS.toNanos(7));
@@ -184,7 +184,7 @@ class WaitingTest {
 
     @Test
     void theLongestTimeoutsDoNotOverflow() {
-        assertEquals("waiting at 100s", story(() -> {
+        assertEquals("waiting at 100s", transcript(() -> {
             List<Program> waits = List.of(
                     () -> Thread.sleep(Long.MAX_VALUE),
                     () -> LockSupport.parkNanos(Long.MAX_VALUE - 1),
@@ -201,7 +201,7 @@ class WaitingTest {
 
     @Test
     void aBusyLoopLetsTimePass() {
-        assertEquals("flag at 1s\nclock at 2s", story(() -> {
+        assertEquals("flag at 1s\nclock at 2s", transcript(() -> {
             AtomicBoolean flag = new AtomicBoolean();
             start("setter", () -> {
                 Thread.sleep(1_000);
@@ -220,8 +220,8 @@ class WaitingTest {
     }
 
     @Test
-    void allClocksShowVirtualTime() {
-        assertEquals("[1767225603000]", story(() -> {
+    void allClocksShowSimulatedTime() {
+        assertEquals("[1767225603000]", transcript(() -> {
             Thread.sleep(3_000);
             LongSupplier reference = System::currentTimeMillis;
             note(new TreeSet<>(List.of(System.currentTimeMillis(), reference.getAsLong(), new Date().getTime(),
@@ -233,7 +233,7 @@ class WaitingTest {
     @Test
     @Tag("long")
     void aLongLoopTakesTheTimeThatItIsCharged() {
-        assertEquals("done at 3s", story(() -> {
+        assertEquals("done at 3s", transcript(() -> {
             AtomicLong rounds = new AtomicLong();
             while (rounds.get() < 25_000_000) {
                 rounds.lazySet(rounds.getPlain() + 1);
@@ -244,7 +244,7 @@ class WaitingTest {
 
     @Test
     void aLoopThatYieldsTakesTheTimeThatItIsCharged() {
-        assertEquals("done at 12s", story(() -> {
+        assertEquals("done at 12s", transcript(() -> {
             for (int i = 0; i < 2_500_000; i++) {
                 Thread.yield();
             }
@@ -255,7 +255,7 @@ class WaitingTest {
     @Test
     @Tag("long")
     void timePassesNoFasterForAVeryLongLoop() {
-        assertEquals("done at 10s", story(() -> {
+        assertEquals("done at 10s", transcript(() -> {
             for (int i = 0; i < 53_000_000; i++) {
                 assertTrue(System.nanoTime() != Long.MIN_VALUE);
             }
@@ -265,7 +265,7 @@ class WaitingTest {
 
     @Test
     void handoffsBetweenSpinningThreadsDoNotSlowDown() {
-        assertEquals("done at 0s\ndone at 0s", story(() -> {
+        assertEquals("done at 0s\ndone at 0s", transcript(() -> {
             AtomicLong turn = new AtomicLong();
             for (int first : List.of(0, 1)) {
                 start("player", () -> {
@@ -318,7 +318,7 @@ class WaitingTest {
     void aHandoffBetweenSpinningThreadsTakesMicroseconds() {
         for (var take : List.<ObjIntConsumer<Turns>>of(Turns::byField, Turns::byHint, Turns::byLock)) {
             for (int players : List.of(2, 3)) {
-                assertEquals("true", story(() -> {
+                assertEquals("true", transcript(() -> {
                     Turns turns = new Turns();
                     long startMillis = System.currentTimeMillis();
                     for (Thread player : IntStream.range(0, players).mapToObj(first -> start("player", () -> {
@@ -336,7 +336,7 @@ class WaitingTest {
 
     @Test
     void longWorkWithoutALoopDoesNotPause() {
-        assertEquals("0", story(() -> {
+        assertEquals("0", transcript(() -> {
             long startMillis = System.currentTimeMillis();
             AtomicLong leaves = new AtomicLong();
             for (int depth = 14; depth < 20; depth++) {
@@ -361,7 +361,7 @@ class WaitingTest {
     @Test
     @Tag("long")
     void aLoopThatPollsUnderALockLetsTimePass() {
-        assertEquals("list at 1s\nblock at 2s", story(() -> {
+        assertEquals("list at 1s\nblock at 2s", transcript(() -> {
             List<String> lines = Collections.synchronizedList(new ArrayList<>());
             StringBuilder text = new StringBuilder();
             start("writer", () -> {
@@ -387,7 +387,7 @@ class WaitingTest {
 
     @Test
     void aThreadThatSpinsOnASelectorLetsTimePassSoon() {
-        assertEquals("few selects", story(() -> {
+        assertEquals("few selects", transcript(() -> {
             try (Selector selector = Selector.open()) {
                 int selects = 0;
                 for (long start = System.currentTimeMillis(); System.currentTimeMillis() == start; selects++) {
@@ -416,7 +416,7 @@ class WaitingTest {
             // The first call lasts until the loop is detected.
             int[] rounds = IntStream.of(0, 0, 250).map(WaitingTest::roundsUntilPause).toArray();
             note(rounds[2] < 0.6 * rounds[1] ? "sooner" : rounds[2] + " rounds instead of " + rounds[1]);
-        }).stories(1));
+        }).transcripts(1));
     }
 
     /** Returns a map whose keys all have the hash 0, so that it keeps them in a tree with a read-write lock. */
@@ -444,7 +444,7 @@ class WaitingTest {
 
     @Test
     void aWriterOfAMapWaitsForAReaderOutsideOfTheSimulation() {
-        assertEquals("removed 0", story(() -> {
+        assertEquals("removed 0", transcript(() -> {
             Map<Object, Long> map = collidingKeys();
             Thread writer = Thread.currentThread();
             SimulatedJvm.runOutside(() -> {
@@ -463,7 +463,7 @@ class WaitingTest {
 
     @Test
     void aWriterOfAMapLetsASimulatedReaderFinish() {
-        assertEquals("removed 0", story(() -> {
+        assertEquals("removed 0", transcript(() -> {
             Map<Object, Long> map = collidingKeys();
             start("reader", () -> map.get(new SlowKey(() -> LockSupport.parkNanos(SECONDS.toNanos(2)))));
             SECONDS.sleep(1);

@@ -11,17 +11,17 @@ import java.util.List;
  *
  * @param schedule the events that were executed; a strict replay repeats the execution
  * @param steps the causal relations of each event
- * @param fairEndEvents the events after faults stopped (the fair end), if a safety violation occurred in that phase;
+ * @param recoveryPhaseEvents the events after faults stopped (the recovery phase), if a safety violation occurred in that phase;
  *     otherwise empty
  * @param length the number of all steps that were run, including those that the schedule does not list
  */
 public record Execution(
-        List<String> nodes, Schedule schedule, Violation violation, List<Step> steps, List<Event> fairEndEvents,
+        List<String> nodes, Schedule schedule, Violation violation, List<Step> steps, List<Event> recoveryPhaseEvents,
         long length) {
     public Execution {
         nodes = List.copyOf(nodes);
         steps = List.copyOf(steps);
-        fairEndEvents = List.copyOf(fairEndEvents);
+        recoveryPhaseEvents = List.copyOf(recoveryPhaseEvents);
         if (steps.size() != schedule.events().size()) {
             throw new IllegalArgumentException(Quantity.of(steps.size(), "step") + " for "
                     + Quantity.of(schedule.events().size(), "event"));

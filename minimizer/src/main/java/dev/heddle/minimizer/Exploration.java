@@ -79,11 +79,11 @@ final class Exploration {
 
     private List<Execution> walk(int round, List<Execution> starts) {
         long limit = replaysOfWalk();
-        List<Search.Result> ends = workers.search(WALKS, (experiment, i) -> {
-            Search search = Search.optional(experiment, starts.get(i % starts.size()), budget).within(limit);
+        List<Descent.Result> ends = workers.search(WALKS, (experiment, i) -> {
+            Descent search = Descent.optional(experiment, starts.get(i % starts.size()), budget).within(limit);
             return search.walk(plan, Rng.ofExecution(round, i), seen.get(i));
         });
-        return ends.stream().map(Search.Result::execution).toList();
+        return ends.stream().map(Descent.Result::execution).toList();
     }
 
     /** Returns the replays of a walk in one round. */

@@ -5,8 +5,8 @@ import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.minimizer.Descent.Result;
 import dev.heddle.minimizer.Minimized.Ending;
-import dev.heddle.minimizer.Search.Result;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  *
  * <ol>
  *   <li>Replays the schedule twice, to be sure that its violation is repeatable.
- *   <li>Shrinks it several times, with the candidates in different orders ({@link Search}). If wanted, also shrinks
+ *   <li>Shrinks it several times, with the candidates in different orders ({@link Descent}). If wanted, also shrinks
  *       other executions with the same violation.
  *   <li>Escapes local minima by random changes, until the gains stop ({@link Exploration}).
  *   <li>Makes the result easier to read, and checks that no single event can be removed.
@@ -146,8 +146,8 @@ public final class Minimizer {
         boolean costly = Budget.cost(start) > 0;
         int descents = costly ? 1 : options.brief() ? BRIEF_DESCENTS : DESCENTS;
         List<Result> results = new ArrayList<>(workers.search(descents, (experiment, i) -> i == 0
-                ? Search.required(experiment, start, budget).descend(plan.shrinking(), null)
-                : Search.optional(experiment, start, budget)
+                ? Descent.required(experiment, start, budget).descend(plan.shrinking(), null)
+                : Descent.optional(experiment, start, budget)
                         .descend(plan.shrinking(), Rng.ofExecution(start.events().size(), i))));
         if (options.afresh() && !costly) {
             Execution smallest = results.stream().map(Result::execution).min(Size.ORDER).orElseThrow();
@@ -169,7 +169,7 @@ public final class Minimizer {
         int fewer = Math.max(MIN_CLUSTER, Math.min(smallest.nodes().size(), same.nodes() - 1));
         List<Header> headers = fewer < same.nodes() ? List.of(same.withNodes(fewer), same) : List.of(same);
         long attempts = (long) (USUAL_ATTEMPTS * Size.effort(smallest, 1, MAX_EFFORT));
-        return workers.search(OTHER_EXECUTIONS, (experiment, i) -> Search.optional(experiment, start, budget)
+        return workers.search(OTHER_EXECUTIONS, (experiment, i) -> Descent.optional(experiment, start, budget)
                 .descendFromOther(plan.shrinking(), headers, i * attempts, attempts));
     }
 
@@ -181,7 +181,7 @@ public final class Minimizer {
     private Execution tidy(WorkerPool workers, Plan plan, Execution start) {
         activity = "tidying";
         return workers.search(1, (experiment, i) -> {
-            Search search = Search.required(experiment, start, budget);
+            Descent search = Descent.required(experiment, start, budget);
             Result result = search.descend(plan.tidying(), null);
             oneMinimal = search.isOneMinimal(plan.singles());
             return result;
@@ -195,6 +195,6 @@ public final class Minimizer {
     /** Shrinks an execution once, on the calling thread, with a limited number of replays. */
     public static Execution shrink(Experiment experiment, List<Pass> passes, Execution start, long maxReplays) {
         Budget endless = new Budget(WallClock::nanos, Long.MAX_VALUE, Long.MAX_VALUE);
-        return Search.optional(experiment, start, endless).within(maxReplays).descend(passes, null).execution();
+        return Descent.optional(experiment, start, endless).within(maxReplays).descend(passes, null).execution();
     }
 }

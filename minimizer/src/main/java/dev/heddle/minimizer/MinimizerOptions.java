@@ -13,7 +13,7 @@ package dev.heddle.minimizer;
 public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean brief, long timeNanos) {
     /** The budget of a long search: some seconds for the bundled targets. More replays rarely gain anything. */
     public static final long LONG_REPLAYS = 6_000;
-    /** The budget of a search whose user waits for the story. */
+    /** The budget of a search whose user waits for the explanation. */
     public static final long QUICK_REPLAYS = 600;
 
     public MinimizerOptions {

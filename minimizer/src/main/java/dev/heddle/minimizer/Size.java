@@ -12,7 +12,7 @@ import java.util.Objects;
  * The order of executions from small to large.
  *
  * <p>The main criterion is the number of deliveries and externals, including those of a
- * {@linkplain Execution#fairEndEvents fair end}. Ties are broken by the number of externals (a fault is less
+ * {@linkplain Execution#recoveryPhaseEvents recovery phase}. Ties are broken by the number of externals (a fault is less
  * likely than a late delivery), by the size of the cluster, and then by readability. The order is total for schedules
  * with the same header.
  */
@@ -48,7 +48,7 @@ public final class Size {
 
     /** Returns the number of deliveries plus the number of external events; a boot counts as one of each. */
     public static int total(Execution execution) {
-        return total(execution.events()) + total(execution.fairEndEvents());
+        return total(execution.events()) + total(execution.recoveryPhaseEvents());
     }
 
     static int total(List<Event> events) {

@@ -48,10 +48,10 @@ final class WorkerPool implements AutoCloseable {
     }
 
     /** Runs searches, which get their numbers from 0, and returns the results in that order. */
-    List<Search.Result> search(int count, BiFunction<Experiment, Integer, Search.Result> search) {
-        List<Future<Search.Result>> futures =
+    List<Descent.Result> search(int count, BiFunction<Experiment, Integer, Descent.Result> search) {
+        List<Future<Descent.Result>> futures =
                 IntStream.range(0, count).mapToObj(i -> threads.submit(() -> search.apply(experiment(), i))).toList();
-        List<Search.Result> results = futures.stream().map(this::await).toList();
+        List<Descent.Result> results = futures.stream().map(this::await).toList();
         results.forEach(result -> result.otherViolations().forEach(otherViolations::putIfAbsent));
         return results;
     }

@@ -117,7 +117,7 @@ class MinimizerTest {
                 List.of(3, 70), Fake.numbers(afresh(MinimizerTest::nowAndThen, false, 1).execution().events()));
     }
 
-    /** Returns the result for a find that needs all its events, if other executions need only the number 500. */
+    /** Returns the result for a failure that needs all its events, if other executions need only the number 500. */
     private static List<Integer> afterStalling(int events, int nodes, BiPredicate<Header, Long> fails) {
         Fake fake = new Fake(when(n -> n.size() >= events || n.contains(500)),
                 (header, number) -> fails.test(header, number) ? Fake.commands(500).events() : List.of());

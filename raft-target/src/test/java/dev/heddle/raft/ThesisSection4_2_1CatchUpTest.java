@@ -167,7 +167,7 @@ class ThesisSection4_2_1CatchUpTest {
         server.change(7, "n1", "n2");
         assertEquals(List.of("arm ElectionTimeout"), server.timers);
         server.receive(new AppendEntriesReply(0, "n2", true, 0));
-        assertEquals(List.of(), server.timers, "an answer of an earlier term counts for nothing");
+        assertEquals(List.of(), server.timers, "a reply of an earlier term counts for nothing");
         server.receive(new AppendEntriesReply(1, "n2", true, 0));
         assertEquals(List.of("cancel ElectionTimeout"), server.timers);
         assertEquals("change 7 Appended[index=1]", server.sent.get(0));

@@ -11,7 +11,7 @@ import dev.heddle.minimizer.EventShape;
 final class Kinds {
     private Kinds() {}
 
-    /** Returns the kind of the message, timer or task that an event delivers or disturbs, or an empty text. */
+    /** Returns the kind of the message, timer or task that an event delivers or disturbs, or an empty string. */
     static String of(Event event) {
         Handover handover = EventShape.handover(event);
         String text = "";

@@ -82,7 +82,7 @@ final class PendingList {
         }
     }
 
-    /** Returns the time of a delivery in simulated time, and an empty text in other models. */
+    /** Returns the time of a delivery in simulated time, and an empty string in other models. */
     private String due(Pending pending) {
         return world.simulated()
                 ? "due at " + Form.seconds(SimulatedTime.dueNanos(pending) - World.EPOCH_NANOS)

@@ -90,7 +90,7 @@ public final class StopParser {
         return text;
     }
 
-    /** Returns a warning if the stop names a kind or a field that has not appeared yet, or an empty text. */
+    /** Returns a warning if the stop names a kind or a field that has not appeared yet, or an empty string. */
     public static String unseen(Stop stop, DebugSession session) {
         Timeline timeline = session.timeline();
         String node = nodeOf(stop.text(), session);

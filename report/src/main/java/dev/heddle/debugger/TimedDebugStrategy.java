@@ -49,10 +49,10 @@ final class TimedDebugStrategy implements DebugStrategy {
 
     @Override
     public Action choose(World world) {
-        // The steps of a fair end between two rounds are chosen elsewhere, and count as well.
+        // The steps of a recovery phase between two rounds are chosen elsewhere, and count as well.
         firstStep = firstStep < 0 ? world.history().steps() : firstStep;
         long steps = world.history().steps() - firstStep;
-        Action action = steps >= range.fuzzFrom && !world.fairEnd().begun() ? fuzzed.choose(world) : null;
+        Action action = steps >= range.fuzzFrom && !world.recoveryPhase().begun() ? fuzzed.choose(world) : null;
         if (action == null && steps < range.last) {
             action = replay.choose(world);
         }

@@ -225,7 +225,7 @@ public final class SpaceTime {
         return text.length() <= LONGEST_SHOWN ? text : EventShape.kind(text);
     }
 
-    /** Returns a text, cut short if the whole diagram would become too large for a browser; null for null. */
+    /** Returns a string, cut short if the whole diagram would become too large for a browser; null for null. */
     public String clip(String text) {
         return clipping.of(text);
     }

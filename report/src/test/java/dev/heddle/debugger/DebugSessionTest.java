@@ -168,7 +168,7 @@ class DebugSessionTest {
     }
 
     @Test
-    void fairEndIsFollowedByAutomaticSteps() {
+    void recoveryPhaseIsFollowedByAutomaticSteps() {
         session.goTo(6);
         session.perform(List.of(session.settle()));
         assertEquals(9, session.timeline().size());

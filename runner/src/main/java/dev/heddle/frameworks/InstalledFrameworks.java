@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** All test frameworks on the class path of the loader that has defined this class. */
+/** All test frameworks on the classpath of the loader that has defined this class. */
 public final class InstalledFrameworks implements TestFramework {
     /** Frameworks that may claim the same tests. Only the first that has tests in a class runs them. */
     private final List<TestFramework> alternatives = new ArrayList<>();

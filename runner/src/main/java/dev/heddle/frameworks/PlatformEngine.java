@@ -27,7 +27,7 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 /**
  * An engine of the JUnit Platform, such as Jupiter.
  *
- * <p>The engine is called without the platform's launcher. The class paths of tests rarely have one, and a launcher
+ * <p>The engine is called without the platform's launcher. The classpaths of tests rarely have one, and a launcher
  * fits only the engines of its own version.
  */
 final class PlatformEngine implements TestFramework {
@@ -52,7 +52,7 @@ final class PlatformEngine implements TestFramework {
         this.requests = requests;
     }
 
-    /** Returns the engines on a class path, except Heddle's own. */
+    /** Returns the engines on a classpath, except Heddle's own. */
     static List<TestFramework> all(ClassLoader loader) {
         PlatformRequests requests = new PlatformRequests(loader);
         List<TestFramework> all = new ArrayList<>();
@@ -66,7 +66,7 @@ final class PlatformEngine implements TestFramework {
                     all.add(new PlatformEngine(engine, requests));
                 }
             } catch (ServiceConfigurationError e) {
-                // Heddle's engine, and those on Heddle's class path, implement the interface of another class loader.
+                // Heddle's engine, and those on Heddle's classpath, implement the interface of another class loader.
                 if (!String.valueOf(e.getMessage()).contains("not a subtype")) {
                     throw e;
                 }

@@ -87,7 +87,7 @@ final class PlatformRequests {
         }
     }
 
-    /** Returns a store for the whole request, a token that is never cancelled, or a source of output folders. */
+    /** Returns a store for the whole request, a token that is never cancelled, or a source of output directories. */
     private Object argument(Class<?> type) throws ReflectiveOperationException {
         if (type.getSimpleName().equals("NamespacedHierarchicalStore")) {
             Constructor<?> withParent = type.getConstructor(type);
@@ -95,10 +95,10 @@ final class PlatformRequests {
         } else if (type.getSimpleName().equals("CancellationToken")) {
             return type.getMethod("disabled").invoke(null);
         }
-        return outputFolders(type);
+        return outputDirectories(type);
     }
 
-    private Object outputFolders(Class<?> type) {
+    private Object outputDirectories(Class<?> type) {
         return proxy(type, (method, arguments) -> Path.of(System.getProperty("java.io.tmpdir")));
     }
 
@@ -106,7 +106,7 @@ final class PlatformRequests {
     private <T> T proxy(Class<T> type, BiFunction<Method, Object[], Object> abstractMethods) {
         return type.cast(Proxy.newProxyInstance(loader, new Class<?>[] {type}, (proxy, method, arguments) -> {
             if (method.getName().startsWith("getOutputDirectory")) {
-                return outputFolders(method.getReturnType());
+                return outputDirectories(method.getReturnType());
             } else if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }

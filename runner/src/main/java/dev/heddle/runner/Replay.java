@@ -16,7 +16,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.engine.TraceFormatter;
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.verdict.Verdict;
 import java.util.List;
 import java.util.Set;
@@ -72,8 +72,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         }
 
         /** Explains the violation, if there is one. */
-        public Story story(ResolvedTarget target) {
-            return outcome instanceof Outcome.Violated end ? target.story(executed, end.violation()) : Story.NONE;
+        public Explanation explanation(ResolvedTarget target) {
+            return outcome instanceof Outcome.Violated end ? target.explanation(executed, end.violation()) : Explanation.NONE;
         }
 
         /** Returns the number of events that were not possible. */

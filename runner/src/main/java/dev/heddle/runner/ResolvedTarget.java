@@ -17,9 +17,9 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Narrator;
 import dev.heddle.report.explanation.Replays;
-import dev.heddle.report.explanation.Story;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -153,8 +153,8 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return Replay.recording(schedule).run(ofSize(schedule.header().nodes()), invariants()).record();
     }
 
-    /** Explains the violation of a schedule. If that fails, the story says why. */
-    public Story story(Schedule schedule, Violation violation) {
+    /** Explains the violation of a schedule. If that fails, the explanation says why. */
+    public Explanation explanation(Schedule schedule, Violation violation) {
         Heartbeat heartbeat = new Heartbeat();
         int nodes = schedule.header().nodes();
         try {
@@ -166,7 +166,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
                 }
             }, heartbeat);
         } catch (HookError | RuntimeException failed) {
-            return Story.untold(violation, "a replay has failed with " + failed);
+            return Explanation.untold(violation, "a replay has failed with " + failed);
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.heddle.runner;
 
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 
 /** Receives the progress of a run. */
 public interface RunListener {
-    /** Called as soon as the story of a find is known. */
-    default void explained(Story story) {}
+    /** Called as soon as the explanation of a failure is known. */
+    default void explained(Explanation explanation) {}
 
     /** Called several times a second with the current status. */
     default void progress(String status) {}

@@ -21,7 +21,7 @@ public final class ScenarioSource implements TargetSource {
     private TargetClassPath targetPath;
 
     /**
-     * Loads a scenario from these jars and folders.
+     * Loads a scenario from these jars and directories.
      *
      * @param scenario the name of a class with a single scenario, or {@code CLASS#METHOD}
      */
@@ -33,14 +33,14 @@ public final class ScenarioSource implements TargetSource {
      * Loads a scenario with a class loader that an earlier scenario has {@linkplain #release released}, or else
      * with a new one.
      *
-     * @param spare a thread-safe queue of open class paths with the same jars and folders
+     * @param spare a thread-safe queue of open classpaths with the same jars and directories
      */
     public ScenarioSource(String scenario, List<Path> classPath, Queue<TargetClassPath> spare) {
         this.spare = spare;
         factory = load(scenario, classPath);
     }
 
-    /** Loads the only scenario of a class again, from the class's jar or folder and with the bundled Akka. */
+    /** Loads the only scenario of a class again, from the class's jar or directory and with the bundled Akka. */
     public static ScenarioSource of(Class<?> scenario) {
         URL location = scenario.getProtectionDomain().getCodeSource().getLocation();
         return new ScenarioSource(scenario.getName(), List.of(Path.of(URI.create(location.toString()))));
@@ -57,7 +57,7 @@ public final class ScenarioSource implements TargetSource {
     }
 
     /**
-     * Returns a factory for a scenario on a class path that is already open.
+     * Returns a factory for a scenario on a classpath that is already open.
      *
      * @param scenario the name of a class with a single scenario, or {@code CLASS#METHOD}
      */
@@ -89,7 +89,7 @@ public final class ScenarioSource implements TargetSource {
                 throw new UsageException(e.getMessage(), e);
             } else if (e instanceof LinkageError) {
                 throw new UsageException("the scenario class " + scenario + " cannot be linked: " + e
-                        + "; does the class path have other versions of its libraries?", e);
+                        + "; does the classpath have other versions of its libraries?", e);
             }
             throw e;
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class Awkward {
     private static boolean prepared;
 
-    /** Lets the tests that hang end at once on the plain runtime, where the clock shows the real year. */
+    /** Lets the tests that hang end at once without Heddle, where the clock shows the real year. */
     private static void onlyInHeddle() {
         assumeTrue(LocalDate.now().equals(LocalDate.of(2026, 1, 1)));
     }
@@ -36,7 +36,7 @@ class Awkward {
     }
 
     @Test
-    void failsInVirtualTime() {
+    void failsInSimulatedTime() {
         assertTrue(LocalDate.now().isAfter(LocalDate.of(2026, 1, 2)));
     }
 

@@ -3,7 +3,7 @@ package dev.heddle.awkward;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** A test that passes on the plain runtime, although a thread that it starts loops for ever. */
+/** A test that passes without Heddle, although a thread that it starts loops for ever. */
 class Background {
 
     @Test

@@ -26,7 +26,7 @@ class Endless {
         });
     }
 
-    /** Each round takes CPU time but hardly any virtual time, so no other limit ends the loop. */
+    /** Each round takes CPU time but hardly any simulated time, so no other limit ends the loop. */
     @Test
     void napsForever() {
         assertTimeoutPreemptively(Duration.ofSeconds(1), () -> {

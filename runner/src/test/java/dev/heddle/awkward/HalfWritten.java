@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 class HalfWritten {
 
     @Test
-    void expectsTheOldOrTheNewText(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("state"), "old");
+    void expectsTheOldOrTheNewText(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("state"), "old");
         FutureTask<Path> writer = new FutureTask<>(() -> Files.writeString(file, "new"));
         new Thread(writer, "writer").start();
         while (!writer.isDone()) {

@@ -3,7 +3,7 @@ package dev.heddle.awkward;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A test that loops for ever if it draws a certain number, as it does in the fixed order. */
+/** A test that loops for ever if it draws a certain number, as it does in the default schedule. */
 class RacyLoop {
 
     @Test

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A test that fails in the fixed order, and passes in others. */
+/** A test that fails in the default schedule, and passes in others. */
 public class RarelyPasses {
     @Test
     void expectsTheOtherThreadToBeSlow() throws InterruptedException {

@@ -13,7 +13,7 @@ public class Regressing {
         AtomicBoolean mailed = new AtomicBoolean();
         new Thread(() -> mailed.set(true)).start();
         Thread.sleep(1);
-        // This assertion fails in the saved order, so that only further orders reach the next one.
+        // This assertion fails in the saved order, so that only further schedules reach the next one.
         assertTrue(mailed.get());
         assertFalse(Boolean.getBoolean("regression") && Math.random() < 0.3, "charged twice");
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The frameworks report each test under its name, on the plain runtime. The build runs no nested static class. */
+/** The frameworks report each test under its name, without Heddle. The build runs no nested static class. */
 class InstalledFrameworksTest {
     private final InstalledFrameworks frameworks = new InstalledFrameworks();
 

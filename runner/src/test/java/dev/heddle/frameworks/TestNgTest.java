@@ -19,7 +19,7 @@ import org.testng.annotations.BeforeClass;
 import org.testng.annotations.DataProvider;
 import org.testng.annotations.Factory;
 
-/** TestNG reports each test under its name, on the plain runtime. The build runs no nested static class. */
+/** TestNG reports each test under its name, without Heddle. The build runs no nested static class. */
 class TestNgTest {
     public static class Simple {
         @org.testng.annotations.Test

@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The class paths of a scenario's processes. */
+/** The classpaths of a scenario's processes. */
 final class Installations {
     private final DefinedScenario scenario;
     private final Addresses addresses;
     private final Installation own;
     private final Map<List<Object>, Installation> programs = new HashMap<>();
 
-    /** @param plugin the plug-in of the scenario's class path */
+    /** @param plugin the plug-in of the scenario's classpath */
     Installations(DefinedScenario scenario, Plugin plugin) {
         this.scenario = scenario;
         addresses = plugin.addresses();

@@ -15,7 +15,7 @@ import java.util.function.Function;
 /** An actor library, as a plug-in of the processes under test. The defaults describe processes without one. */
 public interface Plugin {
 
-    /** Returns the plug-in for the actor library of a class path, or one that adds nothing if there is no library. */
+    /** Returns the plug-in for the actor library of a classpath, or one that adds nothing if there is no library. */
     static Plugin of(TargetClassPath classes) {
         return classes.adapter("ActorPlugin").map(Plugin::create).orElse(new Plugin() {});
     }
@@ -39,7 +39,7 @@ public interface Plugin {
      * @throws IllegalArgumentException if the library's settings are invalid
      */
     default Function<World, TargetSystem> prepareActors(DefinedScenario scenario) {
-        throw new IllegalArgumentException("the nodes are not processes, but the class path has no actor library");
+        throw new IllegalArgumentException("the nodes are not processes, but the classpath has no actor library");
     }
 
     /**

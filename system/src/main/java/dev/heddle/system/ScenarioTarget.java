@@ -95,7 +95,7 @@ final class ScenarioTarget implements Target {
 
     @Override
     public int settleMillis() {
-        return Math.toIntExact(definition.fairEnd().toMillis());
+        return Math.toIntExact(definition.recoveryPhase().toMillis());
     }
 
     @Override

@@ -54,7 +54,7 @@ public final class ScenarioTargets implements TargetFactory {
     /**
      * Finds the scenario of a class.
      *
-     * @param method the name of the method that returns it, or an empty text if there is only one
+     * @param method the name of the method that returns it, or an empty string if there is only one
      */
     public ScenarioTargets(Class<?> type, String method, Plugin plugin) {
         this.plugin = plugin;
@@ -141,8 +141,8 @@ public final class ScenarioTargets implements TargetFactory {
             }
         }
         for (Invariant invariant : scenario.optional) {
-            if (invariant.within() != null && invariant.within().compareTo(scenario.fairEnd()) > 0) {
-                throw new IllegalArgumentException("the property '" + invariant.id() + "' needs a longer fair end than"
+            if (invariant.within() != null && invariant.within().compareTo(scenario.recoveryPhase()) > 0) {
+                throw new IllegalArgumentException("the property '" + invariant.id() + "' needs a longer recovery phase than"
                         + " the scenario has; add recoversWithin(…) with its deadline, or pass it to check");
             }
         }

@@ -15,7 +15,7 @@ import java.time.Instant;
  */
 public interface Fuzzer {
     /**
-     * Sets any setting for scenarios by its name, as in {@code set("virtualTime", Duration.ofMinutes(5))}. The other
+     * Sets any setting for scenarios by its name, as in {@code set("simulatedTime", Duration.ofMinutes(5))}. The other
      * methods are typed shortcuts for this one.
      *
      * @param values numbers, booleans, durations, constants of enums, or texts as on the command line

@@ -46,7 +46,7 @@ public final class ActorPlugin implements Plugin {
     public Function<World, Deployment> prepareProcesses(Definition definition, ClassLoader loader) {
         if (definition.spec.launcher != null
                 && loader.getResource("akka.cluster.Cluster".replace('.', '/') + ".class") == null) {
-            throw new IllegalArgumentException("the scenario is a cluster, but the class path has no"
+            throw new IllegalArgumentException("the scenario is a cluster, but the classpath has no"
                     + " akka.cluster.Cluster; add the module cluster-typed, with its dependencies");
         }
         if (definition.invariants.stream().noneMatch(known -> known.id().equals(OneAtATime.ALL.get(0).id()))) {

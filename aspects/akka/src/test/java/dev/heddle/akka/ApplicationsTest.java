@@ -57,7 +57,7 @@ class ApplicationsTest {
             paths | 2s command c1 -> n1 /user/second go | second got it
             fake | | 1; 2
             fake | 1s fail-call n1 #1 | 2; lost
-            folders | | deleted false; moved true
+            directories | | deleted false; moved true
             unread | | available true; write failed
             https | | ConnectException
             outlives | | started; started

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Applications start with Akka's modules on their class path and no configuration, and no failure is silent. */
+/** Applications start with Akka's modules on their classpath and no configuration, and no failure is silent. */
 @Tag("long")
 class ModulesTest {
     private static final String STREAM = "akka-(actor|stream|protobuf)|scala-|config-|reactive-streams|ssl-config";
@@ -63,7 +63,7 @@ class ModulesTest {
     }
 
     @Test
-    void streamOfAnActorTakesVirtualTimeAndRepeats() {
+    void streamOfAnActorTakesSimulatedTimeAndRepeats() {
         assertEquals(List.of(), answers(all, "ownStream", Script.start().command("go")));
         try (Rig rig = Rig.of(all, "Modules", "ownStream")) {
             List<String> first = rig.run(Script.start().command("go").fire().fire().fire().fire()).events();
@@ -99,10 +99,10 @@ class ModulesTest {
 
     @Test
     void systemActorThatCannotStartIsReportedWithItsCause() {
-        try (Rig rig = Rig.of(all, "Modules", "withoutFolder")) {
+        try (Rig rig = Rig.of(all, "Modules", "withoutDirectory")) {
             HookError error = assertThrows(HookError.class, () -> rig.run(Script.start().command("go")));
             assertTrue(error.getMessage().startsWith("the system actor system/test threw "
-                    + "java.lang.IllegalStateException: no folder (at "), error.getMessage());
+                    + "java.lang.IllegalStateException: no directory (at "), error.getMessage());
         }
     }
 

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that a story names the place where something was lost, and the setting that decided the outcome. */
+/** Tests that an explanation names the place where something was lost, and the setting that decided the outcome. */
 @Tag("long")
 class NotingTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -70,7 +70,7 @@ class NotingTest {
     }
 
     private void assertTells(String fact, String method, ScenarioSupplier scenario, String events) throws IOException {
-        Path file = Files.writeString(folder.resolve("loss.schedule"), """
+        Path file = Files.writeString(directory.resolve("loss.schedule"), """
                 heddle-schedule 2
                 target: %s#%s
                 nodes: 1
@@ -79,8 +79,8 @@ class NotingTest {
                 timing: simulated
 
                 """.formatted(Losses.class.getName(), method) + events);
-        String story = assertThrows(AssertionError.class,
+        String explanation = assertThrows(AssertionError.class,
                 () -> Heddle.settings().schedule(file).fuzz(scenario)).getMessage();
-        assertTrue(Pattern.compile(fact).matcher(story).find(), story);
+        assertTrue(Pattern.compile(fact).matcher(explanation).find(), explanation);
     }
 }

@@ -66,7 +66,7 @@ class PromisesTest {
             repliesAreDurable    | answers           | never checked: [answers-are-durable]
             """)
     void actorsAndProcessesGetTheSameVerdict(String property, String system, String expected) {
-        // A search ends at its first find, and a crash within a write is rare in a long execution.
+        // A search ends at its first failure, and a crash within a write is rare in a long execution.
         int executions = expected.equals("silent") || expected.startsWith("never") ? 40 : 1000;
         assertEquals(expected, verdict(property, system, "actors", executions));
         assertEquals(expected, verdict(property, system, "processes", executions));

@@ -49,7 +49,7 @@ final class Rig implements AutoCloseable {
         return of(target(scenario, 2, options.network(), Map.of("case", caseName)), options);
     }
 
-    /** Creates a rig that loads the scenario from the given class path. */
+    /** Creates a rig that loads the scenario from the given classpath. */
     static Rig of(TargetClassPath opened, String scenario, String caseName) {
         RunOptions options = RunOptions.on(NetworkKind.FIFO);
         return of(target(opened, scenario, 2, options.network(), Map.of("case", caseName)), options);
@@ -73,7 +73,7 @@ final class Rig implements AutoCloseable {
         return classPath("(akka-actor|scala-|config-).*");
     }
 
-    /** Returns the test classes and the matching jars on this test's class path. */
+    /** Returns the test classes and the matching jars on this test's classpath. */
     static List<Path> classPath(String jars) {
         String maven = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         return Stream.concat(Stream.of(BUILD.resolve("test-classes")),
@@ -82,7 +82,7 @@ final class Rig implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns a class path with the oldest supported Akka, on Scala 2.12 and without typed actors. */
+    /** Returns a classpath with the oldest supported Akka, on Scala 2.12 and without typed actors. */
     static TargetClassPath oldestAkka() throws IOException {
         try (Stream<Path> jars = Files.list(BUILD.resolve("oldest"))) {
             return TargetClassPath.open(Stream.concat(Stream.of(BUILD.resolve("test-classes")), jars.sorted()).toList(),

@@ -23,7 +23,7 @@ class ServiceCallsTest {
     void anAnswerCanBeLostAfterTheCallTookEffect() {
         try (Rig rig = Rig.of("Paying", "").run(Script.start().hold().command("pay")
                 .follow("deliver c1 -> n1 pay #1").follow("throw n1 during " + ANSWER))) {
-            assertEquals(List.of("no answer of 3"), rig.responses());
+            assertEquals(List.of("no reply of 3"), rig.responses());
             assertEquals(List.of(), rig.failures());
         }
     }

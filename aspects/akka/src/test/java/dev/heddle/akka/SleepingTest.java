@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Sleeping takes virtual time and blocks only the sleeping actor. */
+/** Sleeping takes simulated time and blocks only the sleeping actor. */
 @Timeout(60)
 class SleepingTest {
     private static Rig run(String caseName, Script script) {

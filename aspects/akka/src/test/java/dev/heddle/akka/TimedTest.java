@@ -117,7 +117,7 @@ class TimedTest {
     }
 
     @Test
-    void timersAdvanceVirtualTime() {
+    void timersAdvanceSimulatedTime() {
         try (Rig rig = run("clock", Script.start().command("go").fire())) {
             // The second reading of the clock takes one nanosecond.
             assertEquals(List.of("5000000001"), rig.responses());

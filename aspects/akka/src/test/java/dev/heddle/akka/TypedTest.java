@@ -206,7 +206,7 @@ class TypedTest {
             }
             assertTrue(answers > 20, "there were " + answers + " answers");
             assertTrue(commands - probes > 20, "there were " + commands + " commands and " + probes + " probes");
-            assertTrue(probes > 0, "nobody was asked at a fair end");
+            assertTrue(probes > 0, "nobody was asked at a recovery phase");
         }
     }
 }

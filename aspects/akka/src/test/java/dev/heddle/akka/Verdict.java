@@ -3,10 +3,10 @@ package dev.heddle.akka;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.Campaign;
-import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.Find;
 import dev.heddle.harness.fuzz.HangGuard;
+import dev.heddle.harness.fuzz.Search;
+import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Replayer;
@@ -27,20 +27,20 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 
 /**
- * The result of a short campaign on a scenario, as {@code heddle fuzz} reports it.
+ * The result of a short search on a scenario, as {@code heddle fuzz} reports it.
  *
  * @param exitCode 10 for a violation that replays, 11 for one that does not, 2 for an error in the scenario, 13 for
  *     uncontrolled behavior, 0 if nothing was found, and 1 for a bug in Heddle
  * @param report a description of the problem; empty if nothing was found
  */
 record Verdict(int exitCode, String report) {
-    /** Runs a campaign on separate threads, and releases any hung threads afterwards. */
+    /** Runs a search on separate threads, and releases any hung threads afterwards. */
     static Verdict of(String scenario, Map<String, String> options) throws Exception {
         ThreadGroup group = new ThreadGroup(scenario + " " + options);
-        FutureTask<Verdict> campaign = new FutureTask<>(() -> fuzz(scenario, options));
-        new Thread(group, campaign).start();
+        FutureTask<Verdict> search = new FutureTask<>(() -> fuzz(scenario, options));
+        new Thread(group, search).start();
         try {
-            return campaign.get();
+            return search.get();
         } finally {
             release(group);
         }
@@ -72,11 +72,11 @@ record Verdict(int exitCode, String report) {
             return new Verdict(1, unexpected.toString());
         }
         FuzzSettings settings = new FuzzSettings(target.workload(), 1, -1, Set.of(), Map.of());
-        Campaign campaign = new Campaign(() -> target(scenario, options), new CampaignOptions(
+        Search search = new Search(() -> target(scenario, options), new SearchOptions(
                 Header.of(scenario, 1, 1).withTiming(target.preferences().timing()), invariants, run(target),
                 Strategies.all().get(0), settings, 3, Long.MAX_VALUE, 1, false));
         try {
-            var finds = campaign.run(() -> {}).finds();
+            var finds = search.run(() -> {}).finds();
             return finds.isEmpty() ? new Verdict(0, "") : of(finds.get(0), target);
         } catch (IllegalStateException crashed) {
             return new Verdict(crashed.getCause() instanceof HookError ? 2 : 1, crashed.getMessage());

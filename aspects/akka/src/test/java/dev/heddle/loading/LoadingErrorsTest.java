@@ -19,13 +19,13 @@ class LoadingErrorsTest {
     private static final String SAMPLE = "dev/heddle/sample/Delivery.class";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void namesTheNearestScenarioAndNoOtherClass() {
         try (TargetClassPath opened = TestClassPath.open(TestClassPath.withTestClasses(TestClassPath.newestAkka()))) {
             assertRefused("did you mean dev.heddle.scenarios.Logged?", () -> opened.load("com.example.Loged"));
-            assertRefused("; add the jar or folder", () -> opened.load("dev.heddle.sample.Delivry"));
+            assertRefused("; add the jar or directory", () -> opened.load("dev.heddle.sample.Delivry"));
         }
     }
 
@@ -34,7 +34,7 @@ class LoadingErrorsTest {
         byte[] bytes = sampleBytes();
         bytes[7] = 100;
         writeClass(SAMPLE, bytes);
-        try (TargetClassPath opened = TestClassPath.open(with(folder, TestClassPath.newestAkka()))) {
+        try (TargetClassPath opened = TestClassPath.open(with(directory, TestClassPath.newestAkka()))) {
             assertRefused("was compiled for Java 56", () -> opened.load("dev.heddle.sample.Delivery"));
         }
     }
@@ -42,7 +42,7 @@ class LoadingErrorsTest {
     @Test
     void namesABrokenClass() throws IOException {
         writeClass(SAMPLE, new byte[] {1, 2, 3, 4, 5});
-        try (TargetClassPath opened = TestClassPath.open(with(folder, TestClassPath.newestAkka()))) {
+        try (TargetClassPath opened = TestClassPath.open(with(directory, TestClassPath.newestAkka()))) {
             assertRefused("not a valid class file", () -> opened.load("dev.heddle.sample.Delivery"));
         }
     }
@@ -53,7 +53,7 @@ class LoadingErrorsTest {
                 emptyClass("akka/dispatch/Dispatcher", "akka/dispatch/MessageDispatcher"));
         writeClass(Library.AKKA.mainClass(), sampleBytes());
         assertRefused("cannot intercept registerForExecution in akka.dispatch.Dispatcher",
-                () -> TestClassPath.open(with(folder, TestClassPath.newestAkka())));
+                () -> TestClassPath.open(with(directory, TestClassPath.newestAkka())));
     }
 
     private static byte[] sampleBytes() throws IOException {
@@ -83,7 +83,7 @@ class LoadingErrorsTest {
     }
 
     private void writeClass(String resource, byte[] bytes) throws IOException {
-        Path target = folder.resolve(resource);
+        Path target = directory.resolve(resource);
         Files.createDirectories(target.getParent());
         Files.write(target, bytes);
     }

@@ -26,15 +26,15 @@ class TargetClassesTest {
     private static final String BUSY = "package app; public class Busy { public static void sleep(long millis) {} }";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private TargetClassPath open(List<Path> classPath) {
-        return TargetClassPath.open(classPath, getClass().getClassLoader(), folder.resolve("cache"));
+        return TargetClassPath.open(classPath, getClass().getClassLoader(), directory.resolve("cache"));
     }
 
     private Map<String, Long> archives() throws IOException {
         Map<String, Long> sizes = new TreeMap<>();
-        try (Stream<Path> files = Files.list(folder.resolve("cache"))) {
+        try (Stream<Path> files = Files.list(directory.resolve("cache"))) {
             files.forEach(file -> sizes.put(file.getFileName().toString(), file.toFile().length()));
         }
         return sizes;
@@ -52,7 +52,7 @@ class TargetClassesTest {
         }
     }
 
-    /** Copies the classes of the sample, which sends a text of five letters. */
+    /** Copies the classes of the sample, which sends a string of five letters. */
     private void writeSample(Path classes, String message) throws IOException {
         Path source = TestClassPath.testClasses().resolve("dev/heddle/sample");
         Path target = Files.createDirectories(classes.resolve("dev/heddle/sample"));
@@ -67,7 +67,7 @@ class TargetClassesTest {
     @Test
     @Tag("long")
     void areWovenOnceUntilTheyChange() throws Exception {
-        Path classes = folder.resolve("classes");
+        Path classes = directory.resolve("classes");
         writeSample(classes, "hello");
         List<Path> classPath = new ArrayList<>(List.of(classes));
         classPath.addAll(TestClassPath.newestAkka());
@@ -91,12 +91,12 @@ class TargetClassesTest {
     @Test
     void areWovenAgainIfTheAspectsChange() throws IOException {
         for (String version : List.of("older", "newer")) {
-            Path adapter = folder.resolve(version);
+            Path adapter = directory.resolve(version);
             writeSample(adapter, version);
             try (ClassPath akka = ClassPath.open(TestClassPath.newestAkka())) {
                 Aspects aspects = new Aspects(List.of(), List.of(adapter), new JoinPoints(List.of()));
                 new TargetClasses(akka, aspects, name -> null, new Scopes(akka, Library.AKKA, Purpose.SCENARIO),
-                        folder.resolve("cache"))
+                        directory.resolve("cache"))
                         .find("scala.Option");
             }
         }
@@ -128,7 +128,7 @@ class TargetClassesTest {
         List<String> arguments = new ArrayList<>(
                 List.of("-proc:none", "--release", "17", "-d", Files.createDirectories(classes).toString()));
         for (Map.Entry<String, String> source : sources.entrySet()) {
-            Path file = Files.createDirectories(folder.resolve("src")).resolve(source.getKey() + ".java");
+            Path file = Files.createDirectories(directory.resolve("src")).resolve(source.getKey() + ".java");
             arguments.add(Files.writeString(file, source.getValue()).toString());
         }
         int exit = ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new));

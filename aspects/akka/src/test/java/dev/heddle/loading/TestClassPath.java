@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Class paths for the class loading tests. */
+/** Classpaths for the class loading tests. */
 final class TestClassPath {
 
     private static final Path BUILD = Path.of(System.getProperty("basedir", "."), "target");
 
     private TestClassPath() {}
 
-    /** Returns the newest supported Akka, taken from this test's class path. */
+    /** Returns the newest supported Akka, taken from this test's classpath. */
     static List<Path> newestAkka() {
         return Stream.of(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
                 .split(File.pathSeparator))

@@ -64,7 +64,7 @@ final class Applications {
                 System.out.println("daemon " + Thread.currentThread().isDaemon());
                 LockSupport.park();
             }).start());
-            case "folders" -> Scenario.processes(1, Applications::changesFolders);
+            case "directories" -> Scenario.processes(1, Applications::changesDirectories);
             case "unread" -> Scenario.processes(
                     Scenario.process("n1", arguments -> closesUnread()), Scenario.process("n2", arguments -> floods()));
             case "https" -> Scenario.processes(1, () -> connectsTo("api.example.com", 443))
@@ -174,7 +174,7 @@ final class Applications {
         });
     }
 
-    private static void changesFolders() throws Exception {
+    private static void changesDirectories() throws Exception {
         System.out.println("deleted " + new File("target/classes").delete());
         Files.move(Path.of("target/classes/dev/heddle/api"), Path.of("target/moved"));
         try (Stream<Path> moved = Files.walk(Path.of("target/moved"))) {

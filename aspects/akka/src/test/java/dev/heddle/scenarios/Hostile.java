@@ -48,7 +48,7 @@ public final class Hostile {
                 .messageText(place.equals("messageText") ? this::text : null)
                 .commands(new Hooks())
                 .check(Invariants.properties(new Watching()))
-                // A loop counts as endless after a minute, which has to pass wherever the fair end begins.
+                // A loop counts as endless after a minute, which has to pass wherever the recovery phase begins.
                 .recoversWithin(Duration.ofSeconds(action == Misbehavior.LOOP ? 70 : 1), 1);
     }
 

@@ -117,7 +117,7 @@ public final class HostileScenarios {
     private void settings() {
         change("a million clients", s -> s.clients(1_000_000));
         change("two billion commands", s -> s.maxCommands(Integer.MAX_VALUE));
-        change("a fair end of 1000 years", s -> s.recoversWithin(Duration.ofDays(365_000), 1));
+        change("a recovery phase of 1000 years", s -> s.recoversWithin(Duration.ofDays(365_000), 1));
         change("a share of 5", s -> s.recoversWithin(Duration.ofSeconds(1), 5));
         change("a negative weight", s -> s.weight(EventKind.CRASH, -1));
         change("a weight that is no number", s -> s.weight(EventKind.CRASH, Double.NaN));

@@ -100,11 +100,11 @@ public final class Losses {
     public static Scenario file() {
         var starts = Scenario.fake(IntSupplier.class, () -> new AtomicInteger()::getAndIncrement);
         return Scenario.processes(Scenario.process("server", arguments -> {
-            Path folder = Files.createDirectories(Path.of("/var/lib/counter"));
+            Path directory = Files.createDirectories(Path.of("/var/lib/counter"));
             boolean first = starts.client().getAsInt() == 0;
             // A power loss spares some writes, but hardly all of these.
             for (int i = 0; i < 8; i++) {
-                Path file = folder.resolve("value" + i);
+                Path file = directory.resolve("value" + i);
                 Integer.parseInt(Files.readString(first ? Files.writeString(file, "1") : file));
             }
             Thread.sleep(60_000);

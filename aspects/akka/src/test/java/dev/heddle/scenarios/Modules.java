@@ -33,7 +33,7 @@ public final class Modules extends Cases {
         });
         onGo("sharding", me -> ClusterSharding.get(system(me)));
         onGo("sockets", me -> Tcp.get(system(me)));
-        onGo("withoutFolder", me -> systemActor(me, WithoutFolder.class).tell("work", me.getSelf()));
+        onGo("withoutDirectory", me -> systemActor(me, WithoutDirectory.class).tell("work", me.getSelf()));
         onGo("overwhelmed", me -> systemActor(me, Overwhelmed.class).tell("work", me.getSelf()));
     }
 
@@ -60,9 +60,9 @@ public final class Modules extends Cases {
     }
 
     /** Cannot start. */
-    static final class WithoutFolder extends AbstractActor {
-        WithoutFolder() {
-            throw new IllegalStateException("no folder");
+    static final class WithoutDirectory extends AbstractActor {
+        WithoutDirectory() {
+            throw new IllegalStateException("no directory");
         }
 
         @Override

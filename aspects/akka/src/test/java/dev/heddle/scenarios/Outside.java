@@ -45,7 +45,7 @@ public final class Outside extends Cases {
     private static final Random STATIC = new Random();
     private static final SecureRandom STATIC_SECURE = new SecureRandom();
     private static final Map<String, Supplier<Object>> SOURCES = new TreeMap<>();
-    /** Half a second after the beginning of virtual time; a real monotonic clock is far from it. */
+    /** Half a second after the beginning of simulated time; a real monotonic clock is far from it. */
     private static final Deadline SOON =
             new Deadline(FiniteDuration.apply(946_684_800_500L, TimeUnit.MILLISECONDS));
 

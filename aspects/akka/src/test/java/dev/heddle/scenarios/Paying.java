@@ -44,7 +44,7 @@ final class Paying {
             return receiveBuilder().matchEquals("pay", pay -> {
                 var customer = getSender();
                 payments.charge(3).whenComplete((answer, failure) -> customer
-                        .tell((failure == null ? answer : "no answer") + " of " + payments.total(), getSelf()));
+                        .tell((failure == null ? answer : "no reply") + " of " + payments.total(), getSelf()));
             }).build();
         }
     }

@@ -66,15 +66,15 @@ class CheckTest {
         return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills", s -> s.of(glass).drops() > 3);
     }
 
-    private static Path scheduleOf(String method, Path folder) throws IOException {
-        return Files.writeString(folder.resolve(method + ".schedule"), "heddle-schedule 2\ntarget: "
+    private static Path scheduleOf(String method, Path directory) throws IOException {
+        return Files.writeString(directory.resolve(method + ".schedule"), "heddle-schedule 2\ntarget: "
                 + CheckTest.class.getName() + "#" + method + "\nnodes: 1\nnetwork: fifo\nseed: 1\n\n");
     }
 
     @Test
     @Tag("long")
-    void theScheduleOfAnotherScenarioDoesNotMakeACheckPass(@TempDir Path folder) throws IOException {
-        String other = scheduleOf("full", folder).toString();
+    void theScheduleOfAnotherScenarioDoesNotMakeACheckPass(@TempDir Path directory) throws IOException {
+        String other = scheduleOf("full", directory).toString();
         List<TestCase> cases = new CheckSettings().set("executions", 20).cases(
                 new ScenarioName(CheckTest.class.getName(), "overflowing"), CheckTest.class,
                 CallingTest.ofMethod(CheckTest.class.getName(), "overflowing"), Map.of("heddle.schedule", other)::get);
@@ -98,7 +98,7 @@ class CheckTest {
     }
 
     @Test
-    void throwsTheStoryAtTheCallersLine() {
+    void throwsTheExplanationAtTheCallersLine() {
         AssertionError error = assertThrows(AssertionError.class, () -> Heddle.settings().executions(20).fuzz(() -> {
             var glass = node("glass", n -> new Glass(true, false));
             return Scenario.of(glass).clientsSend(glass, rng -> "pour").never("spills", s -> s.of(glass).drops() > 3);
@@ -106,14 +106,14 @@ class CheckTest {
         assertTrue(error.getMessage().startsWith("spills violated by glass: glass has drops=4"), error.getMessage());
         assertTrue(error.getMessage().contains("drops from 3 to 4"), error.getMessage());
         assertEquals(CheckTest.class.getName(), error.getStackTrace()[0].getClassName());
-        Path folder = Path.of("target", "heddle", CheckTest.class.getName() + ".throwsTheStoryAtTheCallersLine");
-        assertTrue(Files.exists(folder.resolve("minimized.schedule")), folder.toString());
+        Path directory = Path.of("target", "heddle", CheckTest.class.getName() + ".throwsTheExplanationAtTheCallersLine");
+        assertTrue(Files.exists(directory.resolve("minimized.schedule")), directory.toString());
     }
 
     @Test
     void leavesNoPageOfAnEarlierSearch() throws IOException {
-        Path folder = Path.of("target", "heddle", CheckTest.class.getName() + ".leavesNoPageOfAnEarlierSearch");
-        Path page = Files.writeString(Files.createDirectories(folder).resolve("index.html"), "no violation");
+        Path directory = Path.of("target", "heddle", CheckTest.class.getName() + ".leavesNoPageOfAnEarlierSearch");
+        Path page = Files.writeString(Files.createDirectories(directory).resolve("index.html"), "no violation");
 
         assertThrows(UsageException.class, () -> Heddle.fuzz(() -> full().clients(0)));
 

@@ -204,28 +204,28 @@ class HeddleTestTest {
     }
 
     @Test
-    void violationFailsWithStoryAndAdviceForAnyWorkerCount() throws IOException {
-        Path folder = Path.of("target/heddle/" + Breaks.class.getName() + ".neverSpills");
+    void violationFailsWithExplanationAndAdviceForAnyWorkerCount() throws IOException {
+        Path directory = Path.of("target/heddle/" + Breaks.class.getName() + ".neverSpills");
         Said said = only(run(Breaks.class));
         assertHas(said, TestExecutionResult.Status.FAILED,
                 "never-spills violated by glass: glass has drops=4",
                 "found by Breaks in execution ", "1-minimal", "glass gets pour from ", "drops from 3 to 4",
-                "mkdir -p src/test/nowhere && cp -i " + folder.resolve("minimized.schedule")
+                "mkdir -p src/test/nowhere && cp -i " + directory.resolve("minimized.schedule")
                         + " src/test/nowhere/Breaks-never-spills-1.schedule",
                 "mvn test -Dtest='" + Breaks.class.getName() + "#neverSpills' -Dheddle.schedule=");
-        List<String> schedule = Files.readAllLines(folder.resolve("minimized.schedule"));
+        List<String> schedule = Files.readAllLines(directory.resolve("minimized.schedule"));
         assertEquals(4, schedule.stream().filter(line -> line.contains(" command c")).count());
-        assertTrue(Files.exists(folder.resolve("found.schedule")));
-        Files.delete(folder.resolve("minimized.schedule"));
+        assertTrue(Files.exists(directory.resolve("found.schedule")));
+        Files.delete(directory.resolve("minimized.schedule"));
         run(Breaks.class, Map.of("heddle.jobs", "2"));
-        assertEquals(schedule, Files.readAllLines(folder.resolve("minimized.schedule")));
-        assertTrue(Files.readString(folder.resolve("minimized.trace")).contains("drops"));
+        assertEquals(schedule, Files.readAllLines(directory.resolve("minimized.schedule")));
+        assertTrue(Files.readString(directory.resolve("minimized.trace")).contains("drops"));
 
-        assertHas(only(run(Breaks.class, Map.of("heddle.schedule", folder.resolve("minimized.schedule").toString()))),
+        assertHas(only(run(Breaks.class, Map.of("heddle.schedule", directory.resolve("minimized.schedule").toString()))),
                 TestExecutionResult.Status.FAILED, "never-spills violated by glass", "minimized.schedule is replayed");
     }
 
-    /** The find's file name is taken by another schedule, which must not be overwritten. */
+    /** The failure's file name is taken by another schedule, which must not be overwritten. */
     @Test
     void savedSchedulesAreNotOverwritten() throws IOException {
         Path corpus = Files.createDirectories(Path.of("target/taken"));
@@ -275,11 +275,11 @@ class HeddleTestTest {
     }
 
     @Test
-    void anySettingCanBeInTheAnnotationOrAProperty(@TempDir Path folder) {
+    void anySettingCanBeInTheAnnotationOrAProperty(@TempDir Path directory) {
         assertHas(only(run(InRounds.class)), TestExecutionResult.Status.FAILED, "rounds needs simulated time");
         assertHas(only(run(Holds.class, Map.of("heddle.bugs", "spills"))), TestExecutionResult.Status.FAILED,
                 "never-spills violated");
-        Path missing = folder.resolve("known.txt");
+        Path missing = directory.resolve("known.txt");
         assertHas(only(run(Holds.class, Map.of("heddle.accept", missing.toString()))),
                 TestExecutionResult.Status.FAILED, "heddle.accept: cannot read " + missing);
     }
@@ -321,8 +321,8 @@ class HeddleTestTest {
 
     @Test
     void equallyNamedSchedulesAreDistinguished() throws IOException {
-        for (String folder : List.of("x", "y")) {
-            Path nested = Files.createDirectories(Path.of("target/nested", folder));
+        for (String directory : List.of("x", "y")) {
+            Path nested = Files.createDirectories(Path.of("target/nested", directory));
             Files.writeString(nested.resolve("mended.schedule"),
                     Files.readString(Path.of("src/test/corpora/mended/mended.schedule")).replace("Mended", "Nested"));
         }

@@ -56,8 +56,8 @@ public final class Benchmarks {
         double startMillis = StartProbe.startMillis(nanos / 6);
         List<Throughput> figures = List.of(Throughput.values());
         figures.forEach(figure -> rates.add(figure.key, figure.probe()));
-        rates.add(ONE_JOB, new CampaignProbe(1));
-        rates.add(TWO_JOBS, new CampaignProbe(2));
+        rates.add(ONE_JOB, new SearchProbe(1));
+        rates.add(TWO_JOBS, new SearchProbe(2));
         rates.measureUntil(end);
         figures.forEach(figure -> addRate(figure.key, figure.unit));
         double overPlain = rates.ratio(Throughput.CONTROLLED.key, Throughput.PLAIN.key);

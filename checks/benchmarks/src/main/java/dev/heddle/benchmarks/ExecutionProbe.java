@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A probe that runs executions like a single-worker campaign: it records events and checks all invariants after each
+ * A probe that runs executions like a single-worker search: it records events and checks all invariants after each
  * delivery.
  */
 final class ExecutionProbe implements RateProbe, AutoCloseable {

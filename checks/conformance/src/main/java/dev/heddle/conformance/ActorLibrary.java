@@ -16,10 +16,10 @@ enum ActorLibrary {
     AKKA,
     PEKKO;
 
-    /** The folder of this module. */
+    /** The directory of this module. */
     static final Path MODULE = classes().getParent().getParent();
 
-    /** Returns the name of the library's package of programs, and of its folder of jars. */
+    /** Returns the name of the library's package of programs, and of its directory of jars. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
     }

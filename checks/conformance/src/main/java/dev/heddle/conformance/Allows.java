@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Allows {
-    /** Returns the text of every outcome that is possible on the real runtime. All other outcomes are forbidden. */
+    /** Returns the text of every outcome that is possible without Heddle. All other outcomes are forbidden. */
     String[] value();
 
     /** Returns the number of nodes. Several nodes form a cluster. */

@@ -1,9 +1,9 @@
 package dev.heddle.conformance;
 
-import dev.heddle.harness.fuzz.Campaign;
-import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.Search;
+import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
@@ -47,7 +47,7 @@ final class HeddleRunner implements AutoCloseable {
     }
 
     /**
-     * Runs a program many times, and requires the outcomes that were observed on the real runtime. Violations,
+     * Runs a program many times, and requires the outcomes that were observed without Heddle. Violations,
      * rejections and errors of Heddle count as forbidden outcomes.
      *
      * @param inActor true to start the program from an actor of {@code Scenario.of}, false to start it from the main
@@ -58,9 +58,9 @@ final class HeddleRunner implements AutoCloseable {
         Header header = Header.of(scenario, program.declaration().nodes(), SEED)
                 .withTargetOptions(options(program, inActor));
         try {
-            CampaignOptions options = options(header, program);
+            SearchOptions options = options(header, program);
             Executions executions = new Executions(judgement, minExecutions(program));
-            new Campaign(() -> source.factory().create(header), options, executions).run(() -> {});
+            new Search(() -> source.factory().create(header), options, executions).run(() -> {});
         } catch (RuntimeException e) {
             judgement.counts().add("error: " + (e.getCause() == null ? e : e.getCause()), 1);
         }
@@ -92,7 +92,7 @@ final class HeddleRunner implements AutoCloseable {
         return program.declaration().nodes() > 1 ? 4 : 8;
     }
 
-    private CampaignOptions options(Header untimed, ProgramMethod program) {
+    private SearchOptions options(Header untimed, ProgramMethod program) {
         Target target = source.factory().create(untimed);
         Header header = untimed.withTiming(target.preferences().timing());
         Set<String> invariants = new HashSet<>(target.invariants().stream().map(Invariant::id).toList());
@@ -107,7 +107,7 @@ final class HeddleRunner implements AutoCloseable {
         FuzzSettings settings = new FuzzSettings(target.workload(), target.clients(), target.preferences().commands(),
                 target.faults(), target.preferences().weights());
         RunOptions run = RunOptions.of(header).withLimits(target.preferences().limits());
-        return new CampaignOptions(header, invariants, run, Choices.strategy("", header.timing()), settings,
+        return new SearchOptions(header, invariants, run, Choices.strategy("", header.timing()), settings,
                 Long.MAX_VALUE, Long.MAX_VALUE, 1, true);
     }
 

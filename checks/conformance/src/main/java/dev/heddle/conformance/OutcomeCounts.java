@@ -37,7 +37,7 @@ final class OutcomeCounts {
         return outcomes().stream().filter(outcome -> !program.allowed().contains(outcome)).toList();
     }
 
-    /** Returns a text such as {@code 'a b' 17, 'b a' 3}. */
+    /** Returns a string such as {@code 'a b' 17, 'b a' 3}. */
     String describe(List<String> outcomes) {
         return outcomes.stream().map(outcome -> "'" + outcome + "' " + count(outcome))
                 .collect(Collectors.joining(", "));

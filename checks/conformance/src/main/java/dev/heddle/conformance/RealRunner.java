@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Runs programs on the real runtime, without Heddle. */
+/** Runs programs without Heddle, without Heddle. */
 final class RealRunner {
     /** Most programs wait for most of their time. Runs that compete for the cores also show more orders. */
     private static final int PARALLEL_RUNS = 3;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The counts of the real runtime of one library, as they are kept in the folder {@code observed}. */
+/** The counts of the real runtime of one library, as they are kept in the directory {@code observed}. */
 final class RecordedCounts {
     private static final String SEPARATOR = " | ";
     private static final String HEADER = "# program | runs | outcome; written by checks/conformance/run real --record";

@@ -58,8 +58,8 @@ class RoundTripTest {
             checks/opendaylight-ownership,   3, dev.heddle.examples.ownership.OwnershipScenario
             tools/cli,                       20, dev.heddle.cases.BusyStart
             """)
-    void exampleWithItsOwnLibraries(String folder, int executions, String scenario) {
-        Path built = Path.of("../..", folder, "target");
+    void exampleWithItsOwnLibraries(String directory, int executions, String scenario) {
+        Path built = Path.of("../..", directory, "target");
         List<Path> classPath = Stream.concat(Stream.of(built.resolve("test-classes"), built.resolve("classes")),
                 Files.exists(built.resolve("lib"))
                         ? TargetClassPath.parseClassPath(built + "/lib/*").stream()

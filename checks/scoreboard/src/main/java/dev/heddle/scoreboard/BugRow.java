@@ -33,7 +33,7 @@ record BugRow(Group group, String name, List<String> violations, Command command
             return arguments.get(0).equals("test");
         }
 
-        /** Returns the class path, or else the bundled target, which decides the libraries that are loaded. */
+        /** Returns the classpath, or else the bundled target, which decides the libraries that are loaded. */
         String libraries() {
             return arguments.stream().filter(word -> word.startsWith("--classpath=")).findFirst()
                     .orElse(arguments.get(1));

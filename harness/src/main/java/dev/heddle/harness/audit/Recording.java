@@ -42,8 +42,8 @@ public final class Recording {
         return failure;
     }
 
-    /** Records the first executions of a campaign with this seed; violations do not end it. */
-    public void campaign(StrategyFactory factory, FuzzSettings settings, long seed, long executions) {
+    /** Records the first executions of a search with this seed; violations do not end it. */
+    public void search(StrategyFactory factory, FuzzSettings settings, long seed, long executions) {
         try (Coordinator coordinator = new Coordinator(target, invariants, options)) {
             for (long i = 0; i < executions; i++) {
                 NumberedExecution execution = new NumberedExecution(seed, i);

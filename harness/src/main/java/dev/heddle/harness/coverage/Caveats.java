@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Descriptions of the things that a search without a find has not covered. They follow from the remarks of all
+ * Descriptions of the things that a search without a failure has not covered. They follow from the remarks of all
  * executions of a scenario or of some tests.
  */
 public record Caveats(Set<Remark> remarks) {
@@ -45,7 +45,7 @@ public record Caveats(Set<Remark> remarks) {
                 + (items.size() > named ? " and " + (items.size() - named) + " more" : ""));
     }
 
-    /** Returns the lines that accompany a find, because the real system may not have it. */
+    /** Returns the lines that accompany a failure, because the real system may not have it. */
     public List<String> ofFind() {
         return Topic.SUBSTITUTED.textsIn(remarks).stream()
                 .map(server -> "note: Heddle replaced " + server + "; the real server may behave differently").toList();

@@ -85,7 +85,7 @@ public final class Channel {
         messages.removeIf(message -> message.channel == null);
     }
 
-    /** Returns the number of messages with a text that were sent so far. */
+    /** Returns the number of messages with a string that were sent so far. */
     public int sent(String text) {
         return occurrences.count(text);
     }

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * A fixed order of the steps in simulated time, and the deviations from it in the current execution.
+ * A default schedule of the steps in simulated time, and the deviations from it in the current execution.
  *
- * <p>In the fixed order, steps run as they become ready, but a thread that has waited needs a little longer to go on.
+ * <p>In the default schedule, steps run as they become ready, but a thread that has waited needs a little longer to go on.
  * Every other order is a list of {@link Postpone} and {@link Preempt} events, as in delay-bounded scheduling (Emmi et
  * al., POPL 2011). So a minimizer can remove one difference at a time, which it cannot do with waits that follow from a
  * seed.
@@ -60,7 +60,7 @@ public final class Deviations {
 
     Deviations() {}
 
-    /** Makes all executions of the world follow the fixed order, instead of waits that follow from the seed. */
+    /** Makes all executions of the world follow the default schedule, instead of waits that follow from the seed. */
     public void enable() {
         enabled = true;
     }
@@ -115,7 +115,7 @@ public final class Deviations {
     }
 
     /**
-     * Returns the time by which a timer that is being armed will be late. Even in the fixed order, a long timer is a
+     * Returns the time by which a timer that is being armed will be late. Even in the default schedule, a long timer is a
      * little late, as on a real machine. Otherwise a clock with milliseconds would measure exactly the delay.
      */
     long latenessNanos(Timer timer, long nowNanos) {

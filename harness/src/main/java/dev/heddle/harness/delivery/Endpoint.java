@@ -50,7 +50,7 @@ public final class Endpoint {
         return to.id < outgoing.length ? outgoing[to.id] : null;
     }
 
-    /** Counts an occurrence of a label or a place, and returns its number from 1. */
+    /** Counts an occurrence of a label or a source location, and returns its number from 1. */
     int count(String key) {
         counts = counts == null ? new HashMap<>() : counts;
         int[] count = counts.get(key);

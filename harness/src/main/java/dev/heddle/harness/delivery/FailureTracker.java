@@ -32,7 +32,7 @@ public final class FailureTracker {
     private boolean faultFree;
     private long lastFaultNanos;
 
-    /** @param clock returns the virtual time in nanoseconds */
+    /** @param clock returns the simulated time in nanoseconds */
     public FailureTracker(NodeSet nodes, LongSupplier clock) {
         this.nodes = nodes;
         this.clock = clock;

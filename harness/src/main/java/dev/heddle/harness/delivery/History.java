@@ -126,7 +126,7 @@ public final class History {
         return Collections.unmodifiableList(created);
     }
 
-    /** Returns the answers to clients, in order. */
+    /** Returns the replies to clients, in order. */
     public List<Response> responses() {
         return Collections.unmodifiableList(responses);
     }

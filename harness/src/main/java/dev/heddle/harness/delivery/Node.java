@@ -185,17 +185,17 @@ public final class Node {
         usesTcp = true;
     }
 
-    /** Returns true if a loss of power would differ from a killed process, because of files or connections. */
+    /** Returns true if a power loss would differ from a killed process, because of files or connections. */
     public boolean dependsOnPower() {
         return usesTcp || disk.hasFiles();
     }
 
-    /** Makes the crash that is about to happen a loss of power. */
+    /** Makes the crash that is about to happen a power loss. */
     public void losePower() {
         lostPower = true;
     }
 
-    /** Returns true from a loss of power to the next start. */
+    /** Returns true from a power loss to the next start. */
     public boolean hasLostPower() {
         return lostPower;
     }
@@ -232,7 +232,7 @@ public final class Node {
         failingCall = number;
     }
 
-    /** Counts a request to or an answer from a service. Returns true if it fails. */
+    /** Counts a request to or a reply from a service. Returns true if it fails. */
     boolean failsCall() {
         return failingCall > 0 && --failingCall == 0;
     }

@@ -12,7 +12,7 @@ import dev.heddle.harness.world.Port;
  * <p>Schedules identify it by its actors, text and occurrence, so the text must not depend on hashes, uids or times.
  */
 public abstract sealed class Pending implements Action permits Message, Timer, Task {
-    /** The maximum length of a text. Longer ones are cut and end in their length and hash. */
+    /** The maximum length of a string. Longer ones are cut and end in their length and hash. */
     static final int MAX_TEXT = 100_000;
 
     private final Endpoint receiver;
@@ -36,10 +36,10 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** True once this event has been counted as a delivery. */
     boolean delivered;
 
-    /** The name of this event in the fixed order, or null. */
+    /** The name of this event in the default schedule, or null. */
     StepId id;
 
-    /** True once this event has been given a turn in the fixed order. */
+    /** True once this event has been given a turn in the default schedule. */
     boolean wasReady;
 
     Pending(Endpoint receiver) {
@@ -78,7 +78,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return false;
     }
 
-    /** Returns true for a request or an answer between a node and a simulated service, which may fail. */
+    /** Returns true for a request or a reply between a node and a simulated service, which may fail. */
     public boolean isServiceExchange() {
         return false;
     }
@@ -146,7 +146,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return this instanceof Timer ? "timer" : "message";
     }
 
-    /** Returns the name of this event in the {@linkplain Deviations fixed order}, or null in other orders. */
+    /** Returns the name of this event in the {@linkplain Deviations default schedule}, or null in other orders. */
     public final StepId id() {
         return id;
     }

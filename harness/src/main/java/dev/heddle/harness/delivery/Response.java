@@ -3,7 +3,7 @@ package dev.heddle.harness.delivery;
 import dev.heddle.harness.invariant.Reply;
 
 /**
- * An answer to a client. It arrives at once, so it is not an event.
+ * A reply to a client. It arrives at once, so it is not an event.
  *
  * @param operation the number of the answered operation, or {@link #NO_OPERATION}
  */

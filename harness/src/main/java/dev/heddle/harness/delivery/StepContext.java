@@ -3,14 +3,14 @@ package dev.heddle.harness.delivery;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.thread.ExecutionThreads;
 
-/** The virtual time, the number of deliveries, and the actor whose code is running. */
+/** The simulated time, the number of deliveries, and the actor whose code is running. */
 public final class StepContext {
-    /** The virtual time at which every execution begins, in nanoseconds. Wall clocks add an offset to it. */
+    /** The simulated time at which every execution begins, in nanoseconds. Wall clocks add an offset to it. */
     public static final long EPOCH_NANOS = 946_684_800_000_000_000L;
 
     private static final int NOBODY = -1;
     /**
-     * The end of virtual time, in the year 2200. Its sum with any delay is positive or overflows to a negative number.
+     * The end of simulated time, in the year 2200. Its sum with any delay is positive or overflows to a negative number.
      */
     private static final long END_NANOS = 7_258_118_400_000_000_000L;
 
@@ -104,7 +104,7 @@ public final class StepContext {
     }
 
     /**
-     * Returns the time, limited to the end of virtual time. A negative time is an overflow, for example after a sleep
+     * Returns the time, limited to the end of simulated time. A negative time is an overflow, for example after a sleep
      * of {@code Long.MAX_VALUE} milliseconds.
      */
     static long bounded(long nanos) {

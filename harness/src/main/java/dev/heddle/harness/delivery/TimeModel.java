@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The rule that decides when messages arrive, timers fire and tasks run: {@link AsynchronousTime} or {@link
- * SimulatedTime}. Times are nanoseconds of the virtual clock.
+ * SimulatedTime}. Times are nanoseconds of the simulated clock.
  */
 public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Returns the number of messages, timers and tasks that can be delivered next. */

@@ -9,7 +9,7 @@ public abstract non-sealed class Timer extends Pending {
     int index = -1;
     boolean ofApplication;
 
-    /** @param deadlineNanos the virtual time at which it is due */
+    /** @param deadlineNanos the simulated time at which it is due */
     protected Timer(Endpoint owner, long deadlineNanos) {
         super(owner);
         this.deadlineNanos = StepContext.bounded(deadlineNanos);
@@ -20,7 +20,7 @@ public abstract non-sealed class Timer extends Pending {
         return receiver();
     }
 
-    /** Returns the virtual time at which the timer is due, in nanoseconds. */
+    /** Returns the simulated time at which the timer is due, in nanoseconds. */
     public final long deadlineNanos() {
         return deadlineNanos;
     }

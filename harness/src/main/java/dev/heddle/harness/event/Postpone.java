@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A deviation from the fixed order: one step waits longer for a thread, or one timer is late.
+ * A deviation from the default schedule: one step waits longer for a thread, or one timer is late.
  *
  * @param micros the additional wait, in microseconds
  */

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * A preemption: the next time that an actor, one of its tasks or a thread reaches a place in the code, it stops there
+ * A preemption: the next time that an actor, one of its tasks or a thread reaches a source location in the code, it stops there
  * for a moment, and others run.
  *
  * @param place a source file and a line, such as {@code Cache.java:41}

@@ -1,7 +1,7 @@
 package dev.heddle.harness.event;
 
 /**
- * The name of a step in the fixed order. It does not depend on times or on the contents of
+ * The name of a step in the default schedule. It does not depend on times or on the contents of
  * messages, so it stays valid if other steps move.
  *
  * @param label the label of the message, timer or task

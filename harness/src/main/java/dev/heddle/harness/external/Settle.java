@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Begins the fair end: the last phase of an execution or of a round, in which the system runs without faults.
+ * Begins the recovery phase: the last phase of an execution or of a round, in which the system runs without faults.
  *
- * <p>The steps of the fair end follow a fixed rule, so schedules do not contain them and a replay computes them again.
+ * <p>The steps of the recovery phase follow a fixed rule, so schedules do not contain them and a replay computes them again.
  *
- * @param millis the longest virtual time of the fair end, in milliseconds
+ * @param millis the longest simulated time of the recovery phase, in milliseconds
  */
 public record Settle(int millis) implements LastEvent {
     public static final Verb VERB = new Verb("settle 10s", (form, rest) -> new Settle(millis(form, rest)));
@@ -54,10 +54,10 @@ public record Settle(int millis) implements LastEvent {
 
     @Override
     public void applyTo(World world) {
-        world.fairEnd().begin(world.nowNanos(), millis * 1_000_000L);
+        world.recoveryPhase().begin(world.nowNanos(), millis * 1_000_000L);
     }
 
-    /** The beginning of another round of commands and faults, after a fair end in simulated time. */
+    /** The beginning of another round of commands and faults, after a recovery phase in simulated time. */
     public record NextRound() implements ExternalAction {
         public static final Verb VERB = new Verb("next round", (form, rest) -> {
             if (!rest.equals("round")) {
@@ -93,7 +93,7 @@ public record Settle(int millis) implements LastEvent {
 
         @Override
         public boolean possible(World world) {
-            return world.fairEnd().passed();
+            return world.recoveryPhase().passed();
         }
 
         @Override

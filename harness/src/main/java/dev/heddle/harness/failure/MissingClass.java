@@ -10,7 +10,7 @@ public final class MissingClass {
 
     private MissingClass() {}
 
-    /** Returns the name of the class that is not on the class path, or empty if another error was thrown. */
+    /** Returns the name of the class that is not on the classpath, or empty if another error was thrown. */
     public static Optional<String> of(Throwable thrown) {
         // If a class cannot be initialized, the message is a sentence.
         return thrown instanceof NoClassDefFoundError && thrown.getMessage() != null
@@ -23,7 +23,7 @@ public final class MissingClass {
     public static String explain(String needing, String missing) {
         Matcher typed = TYPED_ACTORS.matcher(missing);
         return needing + " needs the class " + missing + (typed.lookingAt()
-                ? "; add " + typed.group(1) + "-actor-typed to the class path, with the jars that it needs"
-                : ", which is not on the class path; add the folder or jar that holds it");
+                ? "; add " + typed.group(1) + "-actor-typed to the classpath, with the jars that it needs"
+                : ", which is not on the classpath; add the directory or jar that holds it");
     }
 }

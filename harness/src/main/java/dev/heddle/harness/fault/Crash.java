@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  *     machine loses power, so that unforced changes of files may be lost and the connections fall silent
  */
 public record Crash(String node, boolean losesPower) implements NodeAction {
-    /** The end of the line of a crash that is a loss of power. */
+    /** The end of the line of a crash that is a power loss. */
     static final String POWER_LOSS = " with power loss";
 
     private static final Move KILL = new Move.WhileBusy("crash", 0.0005, 0.025) {

@@ -60,7 +60,7 @@ public record Hold(String owner, long millis) implements ExternalAction {
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return owner + " gets no processor for " + millis + " ms";
+        return owner + " is descheduled for " + millis + " ms";
     }
 
     @Override

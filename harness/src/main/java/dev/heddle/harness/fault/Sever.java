@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Cuts the link from one node to another for good: neither {@code heal} nor the fair end restores it. Fuzzing always
+ * Cuts the link from one node to another for good: neither {@code heal} nor the recovery phase restores it. Fuzzing always
  * leaves a majority of nodes connected both ways; schedules written by hand need not.
  */
 public record Sever(String from, String to) implements LinkAction {

@@ -25,7 +25,7 @@ record StorageError(String node, DiskError error) implements NodeAction {
         public Action at(World world, int i, Rng rng) {
             Node node = world.nodes().get(i / ERRORS.length);
             DiskError error = ERRORS[i % ERRORS.length];
-            // Files need no error to be torn, because each loss of power may tear them.
+            // Files need no error to be torn, because each power loss may tear them.
             boolean fills = error == DiskError.TORN && node.disk().hasFiles();
             StorageError one = new StorageError(node.name(), fills ? DiskError.FULL : error);
             return one.possible(world) ? one : null;

@@ -8,23 +8,23 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * The file of a schedule in a folder, chosen so that no other schedule is overwritten.
+ * The file of a schedule in a directory, chosen so that no other schedule is overwritten.
  *
  * @param file a free name, or an existing file with the same content
  * @param kept true if the file already exists
  */
 public record CorpusPlace(Path file, boolean kept) {
-    /** Returns the name of a find: the simple name of the scenario's class, the invariant and the seed. */
+    /** Returns the name of a failure: the simple name of the scenario's class, the invariant and the seed. */
     public static String name(String scenario, String invariant, Object seed) {
         String simple = ApplicationCode.simpleName(scenario);
         return (simple + "-" + invariant + "-" + seed).replaceAll("[^A-Za-z0-9_.-]", "-");
     }
 
     /** Returns the first of {@code name.schedule}, {@code name-2.schedule}, … that is free or has this content. */
-    public static CorpusPlace of(Path folder, String name, String text) throws IOException {
+    public static CorpusPlace of(Path directory, String name, String text) throws IOException {
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         for (int i = 1;; i++) {
-            Path file = folder.resolve(name + (i == 1 ? "" : "-" + i) + ".schedule");
+            Path file = directory.resolve(name + (i == 1 ? "" : "-" + i) + ".schedule");
             if (!Files.exists(file)) {
                 return new CorpusPlace(file, false);
             } else if (Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), content)) {

@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 public final class EarlierResults {
     private EarlierResults() {}
 
-    /** Deletes the regular files with certain names from a folder, which need not exist. Subfolders stay. */
-    public static void delete(Path folder, Predicate<String> names) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    /** Deletes the regular files with certain names from a directory, which need not exist. Subdirectories stay. */
+    public static void delete(Path directory, Predicate<String> names) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 if (names.test(file.getFileName().toString()) && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                     Files.deleteIfExists(file);

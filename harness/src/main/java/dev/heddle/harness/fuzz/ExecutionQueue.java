@@ -1,6 +1,6 @@
 package dev.heddle.harness.fuzz;
 
-/** Hands out the numbers of executions to the workers of a campaign. Safe for several threads. */
+/** Hands out the numbers of executions to the workers of a search. Safe for several threads. */
 public interface ExecutionQueue {
     /**
      * Returns the number of the next execution, or -1 if there is none. May block. Marks the calling thread's previous
@@ -9,7 +9,7 @@ public interface ExecutionQueue {
     long next();
 
     /**
-     * Records a find, before its execution counts as finished.
+     * Records a failure, before its execution counts as finished.
      *
      * @param last true if no later execution is needed
      */

@@ -21,12 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The virtual time that executions covered, including their fair ends, and the reasons why they ended.
+ * The simulated time that executions covered, including their recovery phases, and the reasons why they ended.
  *
  * @param ends the number of executions for each reason, without zeros
  * @param withFaults the number of executions in which a fault has acted
  * @param remarks the number of executions with each remark
- * @param causes the number of executions that ended in a find, by its cause
+ * @param causes the number of executions that ended in a failure, by its cause
  */
 public record Extent(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
@@ -38,7 +38,7 @@ public record Extent(
     /**
      * Returns the extent of the execution that a coordinator has just run.
      *
-     * @param cause the cause of its violation, or an empty text
+     * @param cause the cause of its violation, or an empty string
      */
     static Extent ofLast(Coordinator coordinator, String cause) {
         long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
@@ -122,7 +122,7 @@ public record Extent(
         String range = shortestMillis == longestMillis
                 ? ""
                 : " (" + time(shortestMillis) + " to " + time(longestMillis) + ")";
-        return "virtual time: " + time(meanMillis()) + " per execution" + range + ends.entrySet().stream()
+        return "simulated time: " + time(meanMillis()) + " per execution" + range + ends.entrySet().stream()
                 .map(count -> "; " + Quantity.of(count.getValue()) + " " + count.getKey().words())
                 .collect(Collectors.joining());
     }

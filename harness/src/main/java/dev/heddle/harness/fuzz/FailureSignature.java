@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param faults the kinds of fault before the failure
  */
 public record FailureSignature(String kind, List<String> locations, List<String> values, List<String> faults) {
-    /** The parts of a text that differ between executions of the same bug: quoted texts, contents, and numbers. */
+    /** The parts of a string that differ between executions of the same bug: quoted texts, contents, and numbers. */
     private static final Pattern VALUE =
             Pattern.compile("\"[^\"]*\"|\\[[^\\[\\]]*]|\\{[^{}]*}|-?[0-9][0-9a-f.,-]*(?<![.,])");
 

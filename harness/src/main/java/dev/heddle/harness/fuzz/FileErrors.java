@@ -19,28 +19,28 @@ public final class FileErrors {
     public static String to(Path file, IOException e) {
         Path absolute = file.toAbsolutePath();
         if (Files.isDirectory(absolute)) {
-            return "it is a folder";
+            return "it is a directory";
         }
-        Path folder = absolute.getParent();
-        Path there = folder;
+        Path directory = absolute.getParent();
+        Path there = directory;
         while (there != null && !Files.exists(there)) {
             there = there.getParent();
         }
         if (there == null) {
             return words(e);
         } else if (!Files.isDirectory(there)) {
-            return "'" + there + "' is not a folder";
+            return "'" + there + "' is not a directory";
         } else if (e instanceof AccessDeniedException) {
             return "permission denied: " + there;
         } else if (e instanceof NoSuchFileException) {
-            return there.equals(folder) ? "cannot create a file in " + there : "there is no folder " + folder;
+            return there.equals(directory) ? "cannot create a file in " + there : "there is no directory " + directory;
         }
         return words(e);
     }
 
-    /** Returns the reason why a file could not be created in a folder, including the creation of the folder itself. */
-    public static String in(Path folder, IOException e) {
-        Path there = folder.toAbsolutePath();
+    /** Returns the reason why a file could not be created in a directory, including the creation of the directory itself. */
+    public static String in(Path directory, IOException e) {
+        Path there = directory.toAbsolutePath();
         while (there.getParent() != null && !Files.exists(there)) {
             there = there.getParent();
         }

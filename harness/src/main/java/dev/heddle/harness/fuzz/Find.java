@@ -6,18 +6,18 @@ import dev.heddle.harness.strategy.Outcome;
 /**
  * An execution that violated an invariant or failed.
  *
- * @param execution the execution's number in the campaign, from 0
+ * @param execution the execution's number in the search, from 0
  * @param outcome a violation, uncontrolled behavior of the target, or an error in the user's hooks
  * @param schedule the executed events, up to the failing step
  * @param cause the {@link FailureSignature} as a line; empty unless the outcome is a violation
  */
 public record Find(long execution, Outcome outcome, Schedule schedule, String cause) {
-    /** Creates a find without a cause. */
+    /** Creates a failure without a cause. */
     public Find(long execution, Outcome outcome, Schedule schedule) {
         this(execution, outcome, schedule, "");
     }
 
-    /** Returns a text that is equal for finds of the same kind. */
+    /** Returns a string that is equal for finds of the same kind. */
     public String shape() {
         if (outcome instanceof Outcome.Violated v) {
             return v.violation().shape();

@@ -16,7 +16,7 @@ public final class LocalQueue implements ExecutionQueue {
     public record Range(long first, long step, long end) {}
 
     /** Creates a queue of every {@code step}-th execution of a scenario. */
-    public LocalQueue(CampaignOptions options, long first, long step) {
+    public LocalQueue(SearchOptions options, long first, long step) {
         this(new Range(first, step, options.executions()), options.timeNanos(), WallClock::nanos);
     }
 

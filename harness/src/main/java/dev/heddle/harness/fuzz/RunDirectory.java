@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Creates the folders of runs. */
+/** Creates the directories of runs. */
 public final class RunDirectory {
     private RunDirectory() {}
 
     /**
-     * Creates {@code <target>-<bugs or none>-<seed>} in {@code out}. If the folder exists, {@code -2} and so on is
+     * Creates {@code <target>-<bugs or none>-<seed>} in {@code out}. If the directory exists, {@code -2} and so on is
      * appended.
      */
     public static Path create(Path out, String target, List<String> bugs, long seed) throws IOException {
@@ -30,12 +30,12 @@ public final class RunDirectory {
         }
     }
 
-    /** Returns the folders that {@link #create} has created for these arguments. */
+    /** Returns the directories that {@link #create} has created for these arguments. */
     public static List<Path> existing(Path out, String target, List<String> bugs, long seed) throws IOException {
         String names = Pattern.quote(name(target, bugs, seed)) + "(-\\d+)?";
-        try (Stream<Path> folders = Files.isDirectory(out) ? Files.list(out) : Stream.of()) {
-            return folders.filter(folder -> folder.getFileName().toString().matches(names))
-                    .filter(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)).sorted().toList();
+        try (Stream<Path> directories = Files.isDirectory(out) ? Files.list(out) : Stream.of()) {
+            return directories.filter(directory -> directory.getFileName().toString().matches(names))
+                    .filter(directory -> Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)).sorted().toList();
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.heddle.harness.fuzz;
 
 /**
- * Counts of the executions of a campaign or of a part of it.
+ * Counts of the executions of a search or of a part of it.
  *
  * @param executions the number of executions that have started
  * @param deliveries the number of deliveries in the executions that are over
  * @param commands the number of clients' commands in these executions
- * @param answers the number of answers to clients in these executions
- * @param extent the virtual time of these executions, and the reasons why they ended
+ * @param answers the number of replies to clients in these executions
+ * @param extent the simulated time of these executions, and the reasons why they ended
  * @param nanos the duration of the search; that of the longest part if several parts ran at the same time
  */
 public record Tally(long executions, long deliveries, long commands, long answers, Extent extent, long nanos) {

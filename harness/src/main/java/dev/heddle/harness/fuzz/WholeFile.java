@@ -17,7 +17,7 @@ public final class WholeFile {
 
     private WholeFile() {}
 
-    /** Writes a text in UTF-8, and returns the file. */
+    /** Writes a string in UTF-8, and returns the file. */
     public static Path write(Path file, String content) throws IOException {
         return write(file, content.getBytes(StandardCharsets.UTF_8));
     }
@@ -41,7 +41,7 @@ public final class WholeFile {
         return file.getFileName().toString().startsWith(DRAFT);
     }
 
-    /** Claims a free name. A process id would not be unique, because containers can share a folder. */
+    /** Claims a free name. A process id would not be unique, because containers can share a directory. */
     private static Path createDraft(Path file) throws IOException {
         for (int number = 1;; number++) {
             try {

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 
 /** The executions of one thread of a search, on its own coordinator and target. */
 final class Worker {
-    private final CampaignOptions options;
+    private final SearchOptions options;
     private final Heartbeat heartbeat = new Heartbeat();
     /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
@@ -26,7 +26,7 @@ final class Worker {
     private volatile long current = -1;
     private volatile Tally tally = Tally.NONE;
 
-    Worker(CampaignOptions options) {
+    Worker(SearchOptions options) {
         this.options = options;
     }
 
@@ -62,7 +62,7 @@ final class Worker {
         }
     }
 
-    /** Returns the current execution as a find. Other threads may call this only while the worker hangs. */
+    /** Returns the current execution as a failure. Other threads may call this only while the worker hangs. */
     private Find find(Outcome outcome) {
         Header h = options.header();
         try {
@@ -82,7 +82,7 @@ final class Worker {
     }
 
     /**
-     * Aborts the current execution, and returns it as a find. Leaves out the events if creating their texts hangs as
+     * Aborts the current execution, and returns it as a failure. Leaves out the events if creating their texts hangs as
      * well.
      *
      * @param upcoming the number that the failure gets if the worker hangs before its first execution

@@ -15,7 +15,7 @@ public final class NetworkHost {
     private boolean willMove;
     private DnsFailure dnsFailure;
     private long dnsNanos;
-    /** The virtual time of the first lookup that has met the failure, or -1. */
+    /** The simulated time of the first lookup that has met the failure, or -1. */
     private long dnsSinceNanos;
     private boolean process;
     private boolean lookedUp;
@@ -64,7 +64,7 @@ public final class NetworkHost {
         return moveNanos.size();
     }
 
-    /** Returns the value that {@link #moves} had at a virtual time. */
+    /** Returns the value that {@link #moves} had at a simulated time. */
     public int movesAt(long nanos) {
         return (int) moveNanos.stream().filter(moved -> moved <= nanos).count();
     }
@@ -93,7 +93,7 @@ public final class NetworkHost {
         return failure;
     }
 
-    /** Returns the virtual time at which the last failure of DNS that a lookup has met ends, or 0. */
+    /** Returns the simulated time at which the last failure of DNS that a lookup has met ends, or 0. */
     public long dnsFailsUntilNanos() {
         return dnsFailure == null || dnsSinceNanos < 0 ? 0 : dnsSinceNanos + dnsNanos;
     }

@@ -56,7 +56,7 @@ public final class CauseChain {
         return thrown instanceof NoClassDefFoundError && cause instanceof ClassNotFoundException ? null : cause;
     }
 
-    /** Returns true if the message of an exception contains a text. */
+    /** Returns true if the message of an exception contains a string. */
     public static boolean says(Throwable thrown, String text) {
         try {
             return String.valueOf(thrown.getMessage()).contains(text);

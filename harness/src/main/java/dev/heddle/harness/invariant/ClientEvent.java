@@ -1,6 +1,6 @@
 package dev.heddle.harness.invariant;
 
-/** A command of a client or an answer to it. */
+/** A command of a client or a reply to it. */
 public sealed interface ClientEvent {
     /** Returns the operation's number, from 0 in the order of first commands. */
     int operation();
@@ -37,9 +37,9 @@ public sealed interface ClientEvent {
         }
     }
 
-    /** A client received an answer. A command can have several answers. */
+    /** A client received a reply. A command can have several answers. */
     record Answered(int operation, String client, int node, Reply reply) implements ClientEvent {
-        /** Creates an answer that is a string, and not an error. */
+        /** Creates a reply that is a string, and not an error. */
         public Answered(int operation, String client, int node, String text) {
             this(operation, client, node, new Reply(text));
         }

@@ -41,7 +41,7 @@ public interface Cluster {
     /** Returns true if messages from one node reach the other. */
     boolean connected(int from, int to);
 
-    /** Returns the virtual time, in nanoseconds since 1970-01-01T00:00:00Z. */
+    /** Returns the simulated time, in nanoseconds since 1970-01-01T00:00:00Z. */
     long nowNanos();
 
     /** Returns true if messages take time, so that some may be on their way at any moment. */
@@ -52,8 +52,8 @@ public interface Cluster {
     /** Returns true if no fault has happened in the execution, and no command was sent to a node that was down. */
     boolean faultFree();
 
-    /** Returns true during a fair end. */
-    default boolean isInFairEnd() {
+    /** Returns true during a recovery phase. */
+    default boolean isInRecoveryPhase() {
         return false;
     }
 

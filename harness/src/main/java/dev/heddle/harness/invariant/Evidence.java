@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param values the names of the fields and the values that show the violation
  * @param subjects the values that were lost, duplicated or otherwise mishandled
- * @param operation the number of the client's operation that has no answer, or -1
+ * @param operation the number of the client's operation that has no reply, or -1
  */
 public record Evidence(List<String> values, List<String> subjects, int operation) {
     public static final Evidence NONE = new Evidence(List.of(), List.of(), -1);

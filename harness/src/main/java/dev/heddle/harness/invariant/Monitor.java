@@ -15,14 +15,14 @@ public interface Monitor {
     Violation afterStep(Cluster cluster, int acted);
 
     /**
-     * Returns true while a liveness property is not yet satisfied. The fair end stops early once all monitors return
+     * Returns true while a liveness property is not yet satisfied. The recovery phase stops early once all monitors return
      * false.
      */
     default boolean awaits(Cluster cluster) {
         return false;
     }
 
-    /** Returns the queries whose answers the monitor still awaits. Called a few times during the fair end. */
+    /** Returns the queries whose replies the monitor still awaits. Called a few times during the recovery phase. */
     default List<Query> queries(Cluster cluster) {
         return List.of();
     }
@@ -39,14 +39,14 @@ public interface Monitor {
      * Checks the cluster when an execution or a round has ended without a violation. Also called if the monitor still
      * awaits something at the {@linkplain Invariant#within deadline} of its invariant.
      *
-     * @param fair true if the execution had a complete fair end, so that whatever has not happened yet never will
+     * @param fair true if the execution had a complete recovery phase, so that whatever has not happened yet never will
      * @return the violation, or null if the invariant holds
      */
     default Violation atEnd(Cluster cluster, boolean fair) {
         return null;
     }
 
-    /** Prepares for another round of commands and faults, whose fair end must satisfy the property again. */
+    /** Prepares for another round of commands and faults, whose recovery phase must satisfy the property again. */
     default void nextRound(Cluster cluster) {}
 
     /**

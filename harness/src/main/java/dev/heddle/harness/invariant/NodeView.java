@@ -14,7 +14,7 @@ public interface NodeView {
     void fields(BiConsumer<String, Object> field);
 
     /**
-     * Describes a change of a field for stories, as a clause without its subject.
+     * Describes a change of a field for explanations, as a clause without its subject.
      *
      * @param removed the elements that a list has lost, or the former value
      * @param added the elements that a list has gained, or the new value

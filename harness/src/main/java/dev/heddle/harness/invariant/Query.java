@@ -3,7 +3,7 @@ package dev.heddle.harness.invariant;
 import java.util.List;
 
 /**
- * A command that a client sends during a fair end, because a monitor needs the answer.
+ * A command that a client sends during a recovery phase, because a monitor needs the reply.
  *
  * @param nodes the nodes that can answer; the first attempt goes to the first node, repetitions go to all
  */

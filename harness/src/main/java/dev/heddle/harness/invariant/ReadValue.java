@@ -7,7 +7,7 @@ import dev.heddle.harness.log.Clause;
  *
  * @param name the name in the description of a violation, such as {@code Cart on n1}
  * @param label the name in a step that changes the value; empty if the name of a field says enough
- * @param node the name of the node that holds the value, or an empty text
+ * @param node the name of the node that holds the value, or an empty string
  */
 public record ReadValue(Clause name, Clause label, String node) {
     /** Returns the identity of a value that has the same name everywhere. */

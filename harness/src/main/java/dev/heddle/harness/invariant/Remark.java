@@ -9,7 +9,7 @@ import java.util.List;
  * A fact about an execution that is not a violation, but shows how much a passing search has covered. Searches count
  * remarks.
  *
- * @param subject the property or the process that the remark is about, or an empty text
+ * @param subject the property or the process that the remark is about, or an empty string
  */
 public record Remark(Topic topic, String subject, String text) implements Comparable<Remark> {
     private static final Comparator<Remark> ORDER =
@@ -33,7 +33,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         HELD_BACK,
         /** No text. The application has handled a client's command. */
         HANDLED,
-        /** No text. A client got an answer that is neither an error nor a {@linkplain Reply#rejection rejection}. */
+        /** No text. A client got a reply that is neither an error nor a {@linkplain Reply#rejection rejection}. */
         SERVED,
         /** The name of a fault that has acted. */
         FAULT,

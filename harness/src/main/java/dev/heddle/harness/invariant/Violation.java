@@ -12,7 +12,7 @@ import java.util.Objects;
  *
  * @param invariant the invariant's id
  * @param nodes the names of the nodes that violate it, in the order of the detail, without duplicates
- * @param kind a text that distinguishes violations of one invariant, without names of nodes (for an exception its class
+ * @param kind a string that distinguishes violations of one invariant, without names of nodes (for an exception its class
  *     and top frame in the target), or empty
  */
 public record Violation(String invariant, List<String> nodes, String kind, Description description) {

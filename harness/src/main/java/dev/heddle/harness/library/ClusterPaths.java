@@ -13,7 +13,7 @@ public final class ClusterPaths {
             List.of("cluster", "coordination", "discovery", "remote.watch-failure-detector");
 
     private static final Pattern OF_MACHINE =
-            Pattern.compile("(?i).*[.-](path|file|dir|directory|folder|env|env-var|env-var-name)s?\"?");
+            Pattern.compile("(?i).*[.-](path|file|dir|directory|directory|env|env-var|env-var-name)s?\"?");
 
     private ClusterPaths() {}
 

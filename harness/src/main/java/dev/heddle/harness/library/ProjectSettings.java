@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The settings in the resource {@value #RESOURCE}. They travel with the class path, so all tools and replays see them.
+ * The settings in the resource {@value #RESOURCE}. They travel with the classpath, so all tools and replays see them.
  *
  * @param packages true for each package or class that belongs to the application, false for each that is left out
  * @param acceptedRaces the ids of the data races that are only listed

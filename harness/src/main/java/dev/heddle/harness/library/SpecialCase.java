@@ -8,7 +8,7 @@ package dev.heddle.harness.library;
 public enum SpecialCase {
     // ---- whose code it is ----
 
-    /** Runtimes and test frameworks. A place in their code says nothing about the application. */
+    /** Runtimes and test frameworks. A source location in their code says nothing about the application. */
     NOT_APPLICATION("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.",
             "org.junit.", "org.scalatest.", "munit.", "org.testng.", "org.specs2.", "kotlin.", "kotlinx.",
             "org.aspectj.", "org.testcontainers.", "com.github.dockerjava."),
@@ -33,7 +33,7 @@ public enum SpecialCase {
 
     // ---- class loading ----
 
-    /** The packages of the JDK. Some have extensions in jars, so the class path is asked second. */
+    /** The packages of the JDK. Some have extensions in jars, so the classpath is asked second. */
     PLATFORM("java.", "javax.", "jdk.", "sun.", "com.sun.", "org.w3c.dom.", "org.xml.sax.", "org.ietf.jgss."),
     /** The actor libraries and the libraries in their signatures. Heddle's own copies are not woven. */
     ACTOR_RUNTIME("akka.", "org.apache.pekko.", "scala.", "com.typesafe.config."),
@@ -48,7 +48,7 @@ public enum SpecialCase {
     STATICS_OF_ALL_PROCESSES("scala.", "com.typesafe.config.", "org.mockito.", "net.bytebuddy.", "org.objenesis.",
             "org.aspectj.", "*$MockitoMock$"),
 
-    /** SLF4J, which keeps nothing of an application in static fields, unless the class path has a backend for it. */
+    /** SLF4J, which keeps nothing of an application in static fields, unless the classpath has a backend for it. */
     LOGGING_FACADE("org.slf4j."),
     /**
      * The exceptions to {@link #STATICS_OF_ALL_PROCESSES}, whose state an application can change: Scala's generator can

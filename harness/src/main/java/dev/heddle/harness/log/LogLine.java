@@ -9,7 +9,7 @@ package dev.heddle.harness.log;
 public record LogLine(String source, String level, String text) {
     /** The level of a line with the stack of a deadlocked thread: its frames, the innermost first. */
     public static final String STACK = "STACK";
-    /** The level of a line about a file that has lost changes in a loss of power. */
+    /** The level of a line about a file that has lost changes in a power loss. */
     public static final String DISK = "DISK";
 
     /** The text between two frames of a {@link #STACK}. */

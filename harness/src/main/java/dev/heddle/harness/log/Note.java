@@ -1,11 +1,11 @@
 package dev.heddle.harness.log;
 
 /**
- * A fact about a step that only its story needs. Taking notes is slow, so searches and traces do without them.
+ * A fact about a step that only its explanation needs. Taking notes is slow, so searches and traces do without them.
  *
  * @param clause an action without its actor, such as {@code closes its connection with n2}, unless the kind says
  *     otherwise
- * @param about the id of the thing that the note is about, as the kind defines it, or an empty text
+ * @param about the id of the thing that the note is about, as the kind defines it, or an empty string
  */
 public record Note(Kind kind, Clause clause, String about, Site site) {
     /** The id of the value that changes if a group gives a node other partitions. */
@@ -52,10 +52,10 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
     }
 
     /**
-     * A place in the application's code.
+     * A source location in the application's code.
      *
-     * @param place the file and the line, such as {@code Cart.java:41}, or an empty text
-     * @param callee the name of the method that the line has called, or an empty text
+     * @param place the file and the line, such as {@code Cart.java:41}, or an empty string
+     * @param callee the name of the method that the line has called, or an empty string
      */
     public record Site(String place, String callee) {
         public static final Site NONE = new Site("", "");

@@ -54,7 +54,7 @@ public final class StepNotes {
         sites = function;
     }
 
-    /** @param setting the path of a duration in the configuration that is to be longer, or an empty text */
+    /** @param setting the path of a duration in the configuration that is to be longer, or an empty string */
     public void begin(boolean areWanted, String setting) {
         if (wanted != areWanted) {
             synchronized (StepNotes.class) {

@@ -13,7 +13,7 @@ public final class NodeRandom {
     private long draws;
 
     /**
-     * Returns the schedule's seed for execution {@code index} of a campaign with {@code seed}, independent of the
+     * Returns the schedule's seed for execution {@code index} of a search with {@code seed}, independent of the
      * strategy.
      */
     public static long seedOfExecution(long seed, long index) {

@@ -12,7 +12,7 @@ public final class Rng {
         state = seed;
     }
 
-    /** Returns the generator for execution {@code index} of a campaign with {@code seed}. */
+    /** Returns the generator for execution {@code index} of a search with {@code seed}. */
     public static Rng ofExecution(long seed, long index) {
         return new Rng(Mix64.mix(seed, index));
     }

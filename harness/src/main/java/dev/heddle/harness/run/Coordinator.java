@@ -14,8 +14,8 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.strategy.FairEndStrategy;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.RecoveryPhaseStrategy;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.workload.WorkloadSample;
 import dev.heddle.harness.world.TargetSystem;
@@ -80,7 +80,7 @@ public final class Coordinator implements AutoCloseable {
             world.log().record(listener.recordsLog());
             listener.begins(world);
             Execution execution =
-                    new Execution(new FairEndStrategy(strategy, target.workload(), monitors.goals()), listener);
+                    new Execution(new RecoveryPhaseStrategy(strategy, target.workload(), monitors.goals()), listener);
             execution.run();
             monitors.end();
             system.executionEnded();
@@ -98,7 +98,7 @@ public final class Coordinator implements AutoCloseable {
     private final class Execution {
         private final StepListener listener;
         private final Predicate<Cluster> ready = target.newReadiness();
-        private FairEndStrategy strategy;
+        private RecoveryPhaseStrategy strategy;
         private long steps;
         private long stepsBeforeReady;
         private Action action;
@@ -107,7 +107,7 @@ public final class Coordinator implements AutoCloseable {
         private long reported;
         private boolean stuck;
 
-        Execution(FairEndStrategy strategy, StepListener listener) {
+        Execution(RecoveryPhaseStrategy strategy, StepListener listener) {
             this.strategy = strategy;
             this.listener = listener;
             world.readiness().set(ready == null && system.hasStarted());
@@ -160,8 +160,8 @@ public final class Coordinator implements AutoCloseable {
                         && (ready == null || ready.test(world.cluster())));
                 stepsBeforeReady = steps;
             }
-            // The fair end has its own limits.
-            if (system.isFinished() || !world.fairEnd().begun() && deliveriesUsedUp()) {
+            // The recovery phase has its own limits.
+            if (system.isFinished() || !world.recoveryPhase().begun() && deliveriesUsedUp()) {
                 return ended(strategy);
             }
             action = strategy.choose(world);
@@ -177,12 +177,12 @@ public final class Coordinator implements AutoCloseable {
         /** Runs the final checks. If they pass and the execution goes on, chooses the next action. */
         private Outcome roundEnded() {
             Outcome result = ended(strategy);
-            if (!(result instanceof Outcome.Passed && strategy.fair() && world.fairEnd().isFollowed()) || stuck) {
+            if (!(result instanceof Outcome.Passed && strategy.fair() && world.recoveryPhase().isFollowed()) || stuck) {
                 return result;
             }
             monitors.endRound();
             leftovers = null;
-            world.fairEnd().pass();
+            world.recoveryPhase().pass();
             strategy = strategy.forNextRound();
             return chosen();
         }
@@ -212,9 +212,9 @@ public final class Coordinator implements AutoCloseable {
                 return system.hasStarted() ? ExecutionEnd.NOT_READY : ExecutionEnd.NOT_STARTED;
             } else if (stuck) {
                 return ExecutionEnd.STUCK;
-            } else if (strategy.fair() || world.fairEnd().passed() && !deliveriesUsedUp()) {
-                return ExecutionEnd.FAIR_END;
-            } else if (world.fairEnd().begun() || deliveriesUsedUp()) {
+            } else if (strategy.fair() || world.recoveryPhase().passed() && !deliveriesUsedUp()) {
+                return ExecutionEnd.RECOVERY_PHASE;
+            } else if (world.recoveryPhase().begun() || deliveriesUsedUp()) {
                 return ExecutionEnd.DELIVERY_LIMIT;
             }
             return options.limits().timeUsedUp(world) ? ExecutionEnd.TIME_LIMIT : ExecutionEnd.IDLE;
@@ -222,11 +222,11 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Runs the final checks and returns the outcome. */
-    private Outcome ended(FairEndStrategy strategy) {
-        // If the target promises no time to recover, the fair end between two rounds is only a rest.
+    private Outcome ended(RecoveryPhaseStrategy strategy) {
+        // If the target promises no time to recover, the recovery phase between two rounds is only a rest.
         boolean fair = strategy.fair()
-                && (target.settleMillis() > 0 || !world.fairEnd().isFollowed() || strategy.missed() != null);
-        if (world.fairEnd().isRunning() && !strategy.fair()) {
+                && (target.settleMillis() > 0 || !world.recoveryPhase().isFollowed() || strategy.missed() != null);
+        if (world.recoveryPhase().isRunning() && !strategy.fair()) {
             monitors.cutOff();
         }
         Violation violation = strategy.missed() != null ? strategy.missed() : monitors.atEnd(fair);
@@ -283,7 +283,7 @@ public final class Coordinator implements AutoCloseable {
         return Optional.ofNullable(leftovers);
     }
 
-    /** Returns the kind of message, timer or task that the last step handled, or an empty text. */
+    /** Returns the kind of message, timer or task that the last step handled, or an empty string. */
     public String lastStep() {
         StringBuilder kind = new StringBuilder();
         system.observe(() -> kind.append(world.history().current() instanceof Pending last ? last.kind() : ""));
@@ -296,7 +296,7 @@ public final class Coordinator implements AutoCloseable {
         List<Event> events = world.history().events().stream()
                 .filter(event -> At.plain(event) instanceof Event.External)
                 .collect(Collectors.toList());
-        if (events.isEmpty() || !events.get(events.size() - 1).last() || world.fairEnd().passed()) {
+        if (events.isEmpty() || !events.get(events.size() - 1).last() || world.recoveryPhase().passed()) {
             long nanos = world.nowNanos() - World.EPOCH_NANOS;
             events.add(new At(SimulatedTime.roundest(nanos, nanos + nanos / 10 + MILLISECOND), new End()));
         }

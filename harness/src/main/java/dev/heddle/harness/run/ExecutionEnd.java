@@ -4,9 +4,9 @@ import java.util.Locale;
 
 /** The reason why an execution ended. */
 public enum ExecutionEnd {
-    TIME_LIMIT("reached the limit of virtual time"),
+    TIME_LIMIT("reached the limit of simulated time"),
     DELIVERY_LIMIT("reached the limit of deliveries"),
-    FAIR_END("completed a fair end"),
+    RECOVERY_PHASE("completed a recovery phase"),
     IDLE("had nothing left to do"),
     STUCK("ended while a handler waited without a timeout"),
     NOT_STARTED("had a server that never accepted clients"),

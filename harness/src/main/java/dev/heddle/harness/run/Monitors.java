@@ -109,7 +109,7 @@ final class Monitors {
         }
     }
 
-    /** Returns the goals of a fair end, which call the monitors of the current execution. */
+    /** Returns the goals of a recovery phase, which call the monitors of the current execution. */
     List<Goal> goals() {
         return goals;
     }
@@ -123,7 +123,7 @@ final class Monitors {
         return ask(monitor, false, () -> monitors[monitor].awaits(shown[monitor]));
     }
 
-    /** Records that a fair end reached its limit of deliveries, which leaves the waiting monitors undecided. */
+    /** Records that a recovery phase reached its limit of deliveries, which leaves the waiting monitors undecided. */
     void cutOff() {
         for (int i = 0; i < monitors.length; i++) {
             undecided[i] |= awaits(i);

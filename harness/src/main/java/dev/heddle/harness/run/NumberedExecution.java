@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An execution identified by a campaign's seed and its number. It is reproducible everywhere.
+ * An execution identified by a search's seed and its number. It is reproducible everywhere.
  *
  * @param number the number, from 0
  */

@@ -12,7 +12,7 @@ import java.util.List;
  * One step of an execution and everything that it did.
  *
  * @param nanos the time since the beginning in simulated time, and {@link Event#UNTIMED} in other models
- * @param chosen false for a step that a fixed rule determined, as in a fair end and in simulated time
+ * @param chosen false for a step that a fixed rule determined, as in a recovery phase and in simulated time
  * @param node the effect on the node that ran, or null if no node did
  * @param cuts the links that are cut after the step, such as {@code n1 -> n2}
  */
@@ -45,7 +45,7 @@ public record StepRecord(
         }
     }
 
-    /** An answer to a client, which arrives at once. */
+    /** A reply to a client, which arrives at once. */
     public record Answer(String from, String client, String text) {
         public Answer {
             text = Secrets.mask(text);

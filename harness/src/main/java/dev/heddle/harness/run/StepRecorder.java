@@ -36,7 +36,7 @@ final class StepRecorder {
         History history = world.history();
         Event event = At.plain(action.toEvent());
         if (event instanceof Command command && !history.isCurrentChosen()) {
-            // No schedule holds the queries of a fair end, so their secrets need not be restorable.
+            // No schedule holds the queries of a recovery phase, so their secrets need not be restorable.
             event = new Command(command.client(), command.node(), Secrets.mask(command.text()));
         }
         // In simulated time, a delivery is automatic even if a fault was attempted during it and missed.

@@ -85,7 +85,7 @@ public interface TargetFactory {
      * Creates a target.
      *
      * @param bugs the ids of the enabled bugs
-     * @param options the target's options; an option without a value maps to an empty text
+     * @param options the target's options; an option without a value maps to an empty string
      * @throws IllegalArgumentException if the configuration is not valid; the message is shown to the user
      */
     Target create(int nodes, NetworkKind network, List<String> bugs, SortedMap<String, String> options);

@@ -74,7 +74,7 @@ public final class BareHashes {
         return CANDIDATE.matcher(text).replaceAll(found -> hashes.contains(found.group()) ? REPLACEMENT : "$0");
     }
 
-    /** Returns true if a text has a word of enough hexadecimal digits. This is much faster than the pattern. */
+    /** Returns true if a string has a word of enough hexadecimal digits. This is much faster than the pattern. */
     private static boolean hasHexWord(String text) {
         int run = 0;
         for (int i = 0; i <= text.length(); i++) {

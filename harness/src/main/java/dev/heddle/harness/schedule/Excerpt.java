@@ -10,7 +10,7 @@ import java.util.Arrays;
 public final class Excerpt {
     /** The number of characters up to which a value is shown whole. */
     private static final int MAX_VALUE = 160;
-    /** The number of characters that are kept on each side of a difference, and at the beginning of a text. */
+    /** The number of characters that are kept on each side of a difference, and at the beginning of a string. */
     private static final int CONTEXT = 30;
 
     private Excerpt() {}
@@ -29,7 +29,7 @@ public final class Excerpt {
     }
 
     /**
-     * Returns a text in one line that shows where it first differs from another text. Leaves out the equal parts of a
+     * Returns a string in one line that shows where it first differs from another text. Leaves out the equal parts of a
      * long text, and escapes line breaks, because they may be the difference.
      */
     public static String contrasted(String text, String other) {

@@ -30,7 +30,7 @@ final class Fields {
                     }
                 }
             } catch (LinkageError unreadable) {
-                // The type of a field is not on the class path, so reflection shows none of the fields.
+                // The type of a field is not on the classpath, so reflection shows none of the fields.
             }
             return names;
         }

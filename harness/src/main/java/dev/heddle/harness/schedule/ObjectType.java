@@ -37,13 +37,13 @@ final class ObjectType {
             try {
                 return new ObjectType(type);
             } catch (LinkageError unreadable) {
-                // The type of a field or parameter is not on the class path, so treat the class as having only a text.
+                // The type of a field or parameter is not on the classpath, so treat the class as having only a string.
                 return get(String.class);
             }
         }
     };
 
-    /** Returns the parts of an object; null for classes whose objects have only a text. */
+    /** Returns the parts of an object; null for classes whose objects have only a string. */
     private final Function<Object, Parts> contents;
     private final boolean constant;
     private final boolean fixed;

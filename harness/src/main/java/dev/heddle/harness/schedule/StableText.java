@@ -33,7 +33,7 @@ public final class StableText {
         }
     }
 
-    /** Returns a text without identity hashes and lambda numbers. */
+    /** Returns a string without identity hashes and lambda numbers. */
     public static String of(String text) {
         String stable = text;
         if (stable.contains("$$Lambda")) {

@@ -37,7 +37,7 @@ enum SecretKind {
         this.endings = endings;
     }
 
-    /** Returns the kind of the key that ends before an index of a text, or null if the key is harmless. */
+    /** Returns the kind of the key that ends before an index of a string, or null if the key is harmless. */
     static SecretKind ofKey(String text, int end) {
         int singular = end > 0 && Character.toLowerCase(text.charAt(end - 1)) == 's' ? end - 1 : end;
         if (singular < 2 || !LAST_LETTERS.get(lastLetters(text, singular))) {

@@ -3,7 +3,7 @@ package dev.heddle.harness.secret;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the secrets in a text. No regular expression runs unless the text has a secret key or a URL. */
+/** Finds the secrets in a string. No regular expression runs unless the text has a secret key or a URL. */
 final class SecretScanner {
     /** The text between a key and its value in objects, settings, headers, JSON, Scala's maps and source code. */
     private static final Pattern SEPARATOR = Pattern.compile("(?:\\\\*+[\"'] *+(?:[:=]|->|,(?= *[\"']))"
@@ -20,7 +20,7 @@ final class SecretScanner {
 
     private static final Pattern WORD_END = Pattern.compile("[,;]?\\s|[,;]$|\\\\?\"|[,;&][\\w.-]+=");
 
-    /** The position of a value in a text, without its quotes. */
+    /** The position of a value in a string, without its quotes. */
     record Range(int start, int end) {}
 
     private SecretScanner() {}

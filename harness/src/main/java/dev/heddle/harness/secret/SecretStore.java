@@ -26,14 +26,14 @@ public final class SecretStore {
         return new SecretStore(counts.keySet().stream().filter(value -> counts.get(value) > 1).toList());
     }
 
-    /** Masks only those secrets of a text that this store can restore. */
+    /** Masks only those secrets of a string that this store can restore. */
     public String maskKnown(String text) {
         return Secrets.replace(
                 text, value -> values.contains(value) ? Secrets.numbered(values.indexOf(value) + 1) : value);
     }
 
     /**
-     * Replaces the numbered masks in a text by their values.
+     * Replaces the numbered masks in a string by their values.
      *
      * @throws IllegalArgumentException if a value is unknown, or would be shown because it has no secret key there
      */

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * Replaces values whose keys look like secrets by the mask {@code MASKED}.
  *
- * <p>A text is masked when it enters a record that is only shown or saved, such as an event, a violation or a line of
+ * <p>A string is masked when it enters a record that is only shown or saved, such as an event, a violation or a line of
  * the log. That is before it is shortened or escaped, which may separate a value from its key. The application and the
  * properties get the real values. A mask says nothing about its value, so messages that differ only in a secret are
  * told apart by their occurrence. A mask that a replay must restore has a number; see {@link SecretStore}. Masking a
@@ -27,7 +27,7 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** Returns a text with its secrets masked, or null for null. */
+    /** Returns a string with its secrets masked, or null for null. */
     public static String mask(String text) {
         String masked = text != null && text.contains(HASHED) ? WITH_HASH.matcher(text).replaceAll(MASKED) : text;
         // A secret with quotes or brackets can hide another one, which appears once the first is masked.
@@ -65,7 +65,7 @@ public final class Secrets {
         return kind != null && value != null && !isMask(value) && kind.isSecret(value);
     }
 
-    /** Replaces each secret in a text by the result of a function. */
+    /** Replaces each secret in a string by the result of a function. */
     public static String replace(String text, UnaryOperator<String> replacement) {
         return replace(text, replacement, start -> true);
     }

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The deadlines of the goals in one fair end. A goal meets its deadline if it holds at some moment before the deadline
- * while nothing is pending. All goals are checked again when the fair end is over.
+ * The deadlines of the goals in one recovery phase. A goal meets its deadline if it holds at some moment before the deadline
+ * while nothing is pending. All goals are checked again when the recovery phase is over.
  */
 final class Deadlines {
     private final List<Goal> goals;
@@ -17,7 +17,7 @@ final class Deadlines {
     private final long overNanos;
     private final List<QueryRounds> rounds = new ArrayList<>();
 
-    /** The goals that have not held yet and are due before the fair end is over, the earliest first. */
+    /** The goals that have not held yet and are due before the recovery phase is over, the earliest first. */
     private final List<Goal> open = new ArrayList<>();
 
     Deadlines(List<Goal> goals, long beginNanos, long overNanos) {

@@ -193,7 +193,7 @@ public final class FewFaults {
                 .toList();
     }
 
-    /** Begins a fault. If a special form of it is not possible, such as a loss of power, begins its plain form. */
+    /** Begins a fault. If a special form of it is not possible, such as a power loss, begins its plain form. */
     private List<ExternalAction> begin(Move planned, World world) {
         Move move = planned.count(world) > 0 ? planned : beginnings(Faults.ofMove(planned.name()).orElseThrow()).get(0);
         int count = move.count(world);

@@ -5,11 +5,11 @@ import dev.heddle.harness.world.World;
 import java.time.Duration;
 
 /**
- * The length of an execution, from the moment at which the system is {@linkplain Readiness ready} until the fair end.
+ * The length of an execution, from the moment at which the system is {@linkplain Readiness ready} until the recovery phase.
  * If there are several rounds, each has this length.
  *
  * @param deliveries the maximum number of deliveries
- * @param nanos the maximum virtual time, or {@link Long#MAX_VALUE} if only deliveries count
+ * @param nanos the maximum simulated time, or {@link Long#MAX_VALUE} if only deliveries count
  * @param rounds the number of {@linkplain WithRounds rounds} in simulated time
  */
 public record Limits(long deliveries, long nanos, int rounds) {
@@ -42,7 +42,7 @@ public record Limits(long deliveries, long nanos, int rounds) {
         return new Limits(deliveries, Long.MAX_VALUE);
     }
 
-    /** Returns a limit of virtual time, with a generous limit of deliveries. */
+    /** Returns a limit of simulated time, with a generous limit of deliveries. */
     public static Limits ofTime(Duration time) {
         return new Limits(
                 Math.max(SAFETY_DELIVERIES, SAFETY_DELIVERIES_PER_MILLISECOND * time.toMillis()), time.toNanos());

@@ -12,7 +12,7 @@ public sealed interface Outcome {
     /**
      * An invariant was violated.
      *
-     * @param liveness true for a liveness violation, which is detected after the fair end and not at a step
+     * @param liveness true for a liveness violation, which is detected after the recovery phase and not at a step
      */
     record Violated(Violation violation, boolean liveness) implements Outcome {
         /** Creates the outcome for a violation in the last step. */

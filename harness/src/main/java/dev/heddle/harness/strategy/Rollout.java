@@ -29,7 +29,7 @@ public final class Rollout implements Strategy {
     private static final LogUniform FIRST_MILLIS = new LogUniform(2_000, 30_000);
     /**
      * The time for which all nodes serve before the next node is replaced. With a shorter time, every cluster with a
-     * singleton would meet a known defect of Akka (docs/finds.md), which the fault {@code shutdown} finds.
+     * singleton would meet a known defect of Akka (docs/bugs-found.md), which the fault {@code shutdown} finds.
      */
     private static final LogUniform GAP_MILLIS = new LogUniform(MIN_GAP_SECONDS * 1_000, 30_000);
     private static final long UNPLANNED = Long.MAX_VALUE;

@@ -66,19 +66,19 @@ public final class ScheduleReplay implements Strategy {
             action = find(event, world);
             if (action != null && world.simulated() && event.last() && next < events.size()
                     && events.get(next).ends(event)) {
-                world.fairEnd().continueAfterwards();
+                world.recoveryPhase().continueAfterwards();
             }
         }
         return action;
     }
 
     /**
-     * Returns the next event. A lenient replay postpones the next round if the fair end has taken longer than the
+     * Returns the next event. A lenient replay postpones the next round if the recovery phase has taken longer than the
      * schedule expects.
      */
     private Event nextEvent(World world) {
         Event event = events.get(next);
-        return next >= exact && world.fairEnd().passed() && world.model().isLate(event)
+        return next >= exact && world.recoveryPhase().passed() && world.model().isLate(event)
                 ? new At(world.nowNanos() - World.EPOCH_NANOS, At.plain(event))
                 : event;
     }
@@ -121,7 +121,7 @@ public final class ScheduleReplay implements Strategy {
         return action;
     }
 
-    /** Returns true for commands, faults and the fair end, which a search begins only once the system is ready. */
+    /** Returns true for commands, faults and the recovery phase, which a search begins only once the system is ready. */
     public static boolean needsReadiness(Event event) {
         return event instanceof Event.External
                 && !(event instanceof Boot || event instanceof ScaleOut.Reserve || event instanceof Preempt);

@@ -13,7 +13,7 @@ public interface Strategy {
         return false;
     }
 
-    /** Returns true if the strategy has reached its limit of virtual time, so that its next choice must not wait. */
+    /** Returns true if the strategy has reached its limit of simulated time, so that its next choice must not wait. */
     default boolean outOfTime(World world) {
         return false;
     }

@@ -50,7 +50,7 @@ public final class WarmUp implements Strategy {
         return hopeless ? null : next(world);
     }
 
-    /** Returns the next action by the rule of the fair end, or null if nothing is pending. */
+    /** Returns the next action by the rule of the recovery phase, or null if nothing is pending. */
     private static Action next(World world) {
         Action oldest = world.model().oldest();
         return oldest != null ? oldest : world.model().dueFirst();

@@ -7,14 +7,14 @@ import dev.heddle.harness.world.World;
 
 /**
  * Delegates to another strategy until that strategy ends or a limit is reached. Then it ends the execution, or begins
- * the fair end.
+ * the recovery phase.
  */
 public final class WithEnd implements Strategy {
     private final Strategy before;
     private final long deliveries;
     private final long nanos;
 
-    /** Null for an execution without a fair end. */
+    /** Null for an execution without a recovery phase. */
     private final Settle settle;
 
     private WithEnd(Strategy before, long deliveries, long nanos, Settle settle) {
@@ -25,11 +25,11 @@ public final class WithEnd implements Strategy {
     }
 
     /**
-     * Ends an execution at its limits or, with probability {@code share}, begins a fair end at a random point before
+     * Ends an execution at its limits or, with probability {@code share}, begins a recovery phase at a random point before
      * the limits.
      *
      * @param rng a separate generator, so that the strategy's choices are unaffected
-     * @param settleMillis the length of the fair end; 0 for none
+     * @param settleMillis the length of the recovery phase; 0 for none
      */
     public static WithEnd of(Strategy strategy, Rng rng, Limits limits, int settleMillis, double share) {
         if (settleMillis == 0 || !rng.chance(share)) {
@@ -41,14 +41,14 @@ public final class WithEnd implements Strategy {
         return new WithEnd(strategy, deliveries, nanos, new Settle(settleMillis));
     }
 
-    /** Returns a copy whose fair end, if it has one, begins at the given time, unless the limits demand it sooner. */
+    /** Returns a copy whose recovery phase, if it has one, begins at the given time, unless the limits demand it sooner. */
     public WithEnd settlingAt(long otherNanos, Limits limits) {
         return settle == null
                 ? this
                 : new WithEnd(before, limits.deliveries() / 2, Math.min(otherNanos, limits.nanos()), settle);
     }
 
-    /** Returns the virtual time after which the strategy ends, or {@link Long#MAX_VALUE}. */
+    /** Returns the simulated time after which the strategy ends, or {@link Long#MAX_VALUE}. */
     public long nanos() {
         return nanos;
     }

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 /**
  * Runs several rounds of commands and faults in one execution in simulated time, so that a costly start is used well.
  *
- * <p>Each round has its own strategy, which ends with a fair end. The next round begins when the properties hold,
+ * <p>Each round has its own strategy, which ends with a recovery phase. The next round begins when the properties hold,
  * but not before a time to recover has passed, because the properties can hold while the system is still recovering.
  */
 public final class WithRounds implements Strategy {
-    /** The time for the last probes and queries of a fair end to arrive. */
+    /** The time for the last probes and queries of a recovery phase to arrive. */
     private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Limits limits;
@@ -64,12 +64,12 @@ public final class WithRounds implements Strategy {
 
     @Override
     public Action choose(World world) {
-        if (world.fairEnd().passed()) {
+        if (world.recoveryPhase().passed()) {
             return betweenRounds(world);
         }
         Action action = current.choose(world);
         if (!isLast() && action instanceof Intervention timed && timed.action() instanceof Settle) {
-            world.fairEnd().continueAfterwards();
+            world.recoveryPhase().continueAfterwards();
             recoveredNanos = timed.nanos() + recoveryNanos;
         }
         return action;

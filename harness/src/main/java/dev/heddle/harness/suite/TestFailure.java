@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * The exception of a failed test, as text.
  *
  * @param type the simple name of the exception's class
- * @param message the exception's message in one line, or an empty text
- * @param place the innermost line of the user's code, or an empty text
+ * @param message the exception's message in one line, or an empty string
+ * @param place the innermost line of the user's code, or an empty string
  * @param stack the top of the stack trace, without the frames of Heddle
  * @param causes the exception's causes, one in each line with its place
  */
@@ -43,7 +43,7 @@ public record TestFailure(String type, String message, String place, List<String
      * Describes an exception.
      *
      * @param thrown null if the framework has reported no exception
-     * @param places returns the innermost line of the user's code in a stack, or an empty text
+     * @param places returns the innermost line of the user's code in a stack, or an empty string
      */
     public static TestFailure of(Throwable thrown, Function<StackTraceElement[], String> places) {
         if (thrown == null) {

@@ -18,7 +18,7 @@ public final class TestProgram {
     /** The number of steps after which a test counts as a livelock. They take some seconds. */
     public static final long MAX_STEPS = 5_000_000;
 
-    /** The ends of the folders and jars in which builds keep their tests. */
+    /** The ends of the directories and jars in which builds keep their tests. */
     private static final Pattern OF_TESTS =
             Pattern.compile("(/(test|it)-classes|/test(Fixtures)?|/\\w+Test|-(tests?|test-fixtures)\\.jar!)/$");
 
@@ -43,8 +43,8 @@ public final class TestProgram {
     }
 
     /**
-     * Returns the factor by which the limits of a test are longer in an execution. Only the fixed order, whose seed is
-     * 0, has the plain limits. Otherwise a test that nearly reaches a limit in the fixed order would exceed it in other
+     * Returns the factor by which the limits of a test are longer in an execution. Only the default schedule, whose seed is
+     * 0, has the plain limits. Otherwise a test that nearly reaches a limit in the default schedule would exceed it in other
      * orders, and appear to be flaky.
      */
     public static int patience(long seed) {
@@ -75,7 +75,7 @@ public final class TestProgram {
         }
     }
 
-    /** Returns the innermost line of the user's code in a stack, as {@code RoomsTest.java:38}, or an empty text. */
+    /** Returns the innermost line of the user's code in a stack, as {@code RoomsTest.java:38}, or an empty string. */
     public String place(StackTraceElement[] stack) {
         return Stream.of(stack)
                 .filter(frame -> frame.getLineNumber() > 0 && application.test(frame.getClassName()))

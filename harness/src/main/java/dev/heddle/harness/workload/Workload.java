@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 /** The commands that clients issue, as text. */
 @FunctionalInterface
 public interface Workload {
-    /** The name of the client that sends probes during a fair end. The others are called c1, c2, … */
+    /** The name of the client that sends probes during a recovery phase. The others are called c1, c2, … */
     String PROBER = "c0";
 
     /** A workload without commands. */
@@ -33,7 +33,7 @@ public interface Workload {
     Draw next(int count, Rng rng);
 
     /**
-     * Returns a command that a healthy system answers, or null. It is sent to the nodes in turn during a fair end.
+     * Returns a command that a healthy system answers, or null. It is sent to the nodes in turn during a recovery phase.
      *
      * @param count the number of probes sent so far
      */

@@ -85,7 +85,7 @@ public final class Census {
      * Records a new item. Ignores those of existing tests, which have no commands.
      *
      * @param kind the word for such items, such as {@code threads}
-     * @param origin returns the place of its creation, or an empty text if a runtime manages the item, as with a
+     * @param origin returns the place of its creation, or an empty string if a runtime manages the item, as with a
      *     sharded entity. Only the backlog of such an item counts.
      */
     public void add(Node node, String kind, Supplier<String> origin, Item item) {
@@ -100,7 +100,7 @@ public final class Census {
         entries.add(new Entry(node, node.incarnation(), new Label(kind, origin), batch, item));
     }
 
-    /** Stops counting new items, because the fair end sends commands of its own until its last moment. */
+    /** Stops counting new items, because the recovery phase sends commands of its own until its last moment. */
     public void probesBegin() {
         probed = true;
     }

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The commands and answers of clients in one execution. Each answer is matched with its command. */
+/** The commands and answers of clients in one execution. Each reply is matched with its command. */
 final class ClientHistory {
     private final List<ClientEvent> events = new ArrayList<>();
     private final List<ClientEvent> eventsToRead = Collections.unmodifiableList(events);

@@ -82,9 +82,9 @@ public final class Operator {
         node.handle(null);
     }
 
-    /** Ends the fair end, so that faults can happen again. The limits count from now. */
+    /** Ends the recovery phase, so that faults can happen again. The limits count from now. */
     public void beginRound() {
-        world.fairEnd().clear();
+        world.recoveryPhase().clear();
         world.readiness().set(true);
         world.census().probesEnd();
         world.time().beginRound(world.nodes());

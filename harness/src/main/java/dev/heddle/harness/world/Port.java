@@ -191,7 +191,7 @@ public final class Port {
         }
     }
 
-    /** Reports an answer to a client. */
+    /** Reports a reply to a client. */
     public void respond(Response response) {
         Node node = response.from().node();
         if (node == null || node.up()) {
@@ -315,7 +315,7 @@ public final class Port {
         return log;
     }
 
-    /** Returns the virtual time, in nanoseconds; see {@link World#EPOCH_NANOS}. */
+    /** Returns the simulated time, in nanoseconds; see {@link World#EPOCH_NANOS}. */
     public long nowNanos() {
         return context.nowNanos();
     }

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  * Decides at which places running code is preempted.
  *
  * <p>A replay is told in advance, by {@link Preempt} events. A search cannot know which places the next step will
- * reach. So the search decides only when the code reaches a place, and then inserts the event into the history before
+ * reach. So the search decides only when the code reaches a source location, and then inserts the event into the history before
  * the current step.
  */
 public final class Preemptions {
@@ -124,14 +124,14 @@ public final class Preemptions {
     }
 
     /**
-     * Called before a step. A search may preempt only a plain delivery outside the fair end, because a schedule can
+     * Called before a step. A search may preempt only a plain delivery outside the recovery phase, because a schedule can
      * list a preemption only there.
      */
     void nextStep(Action action) {
         if (!reached.isEmpty()) {
             reached.clear();
         }
-        beforeNanos = action instanceof Pending && !world.fairEnd().begun() ? world.nowNanos() : -1;
+        beforeNanos = action instanceof Pending && !world.recoveryPhase().begun() ? world.nowNanos() : -1;
     }
 
     /** Returns the first planned preemption whose place has not been reached, or null. */

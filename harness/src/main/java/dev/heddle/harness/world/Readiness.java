@@ -47,7 +47,7 @@ public final class Readiness {
         return nodes.stream().anyMatch(node -> node.incarnation() == 0 && !node.reserved());
     }
 
-    /** Returns the virtual time since the system became ready, or 0 before that. */
+    /** Returns the simulated time since the system became ready, or 0 before that. */
     public long elapsedNanos() {
         return reached ? context.nowNanos() - sinceNanos : 0;
     }

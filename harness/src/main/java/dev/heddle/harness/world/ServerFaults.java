@@ -6,7 +6,7 @@ import dev.heddle.harness.delivery.Node;
  * The faults that {@linkplain Node#isServer servers} get.
  *
  * @param share the share of all servers together in each kind of fault
- * @param losePower false if servers are only killed, because they do not promise to survive a loss of power
+ * @param losePower false if servers are only killed, because they do not promise to survive a power loss
  */
 public record ServerFaults(double share, boolean losePower) {
     public static final ServerFaults DEFAULT = new ServerFaults(0.1, false);

@@ -51,7 +51,7 @@ public interface TargetSystem extends AutoCloseable {
      * Returns the message for a client's command.
      *
      * @param text a command of the target's workload
-     * @param operation the operation's number, for its answers ({@code Response.operation})
+     * @param operation the operation's number, for its replies ({@code Response.operation})
      */
     Message command(Endpoint client, Node node, String text, int operation);
 

@@ -43,7 +43,7 @@ import java.util.function.BooleanSupplier;
  * test reports to its {@link #port}. It is not thread-safe. {@link #reset} prepares it for the next execution.
  */
 public final class World {
-    /** The virtual time at which every execution begins, in nanoseconds. Wall clocks add an offset to it. */
+    /** The simulated time at which every execution begins, in nanoseconds. Wall clocks add an offset to it. */
     public static final long EPOCH_NANOS = StepContext.EPOCH_NANOS;
 
     final PendingEvents pendingEvents;
@@ -61,7 +61,7 @@ public final class World {
     private final Preemptions preemptions = new Preemptions(this);
     private final Census census = new Census(this);
     private final Readiness readiness;
-    private final FairEnd fairEnd;
+    private final RecoveryPhase recoveryPhase;
     private final Port port;
     private final WorldView cluster = new WorldView(this);
     private final Operator operator = new Operator(this);
@@ -81,7 +81,7 @@ public final class World {
         pendingEvents = new PendingEvents(options.timing(), size(), network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);
         readiness = new Readiness(context, nodes.all());
-        fairEnd = new FairEnd(nodes.all(), pendingEvents);
+        recoveryPhase = new RecoveryPhase(nodes.all(), pendingEvents);
         port = new Port(endpoints, pendingEvents, clients, failures, context, log);
         history.watch(this::noteCreation);
         reset(0);
@@ -107,7 +107,7 @@ public final class World {
         history.clear();
         clients.clear();
         nodes.wipe(endpoints, seed);
-        fairEnd.clear();
+        recoveryPhase.clear();
         context.reset(seed);
         readiness.set(true);
         failures.clear();
@@ -136,7 +136,7 @@ public final class World {
         assert threads().isOwnedByCaller() : "a thread has taken a step outside of its turn";
         assert !(action instanceof Pending pending) || isPending(pending) : "the chosen step is not pending";
         assert !(action instanceof Pending pending) || model().allows(pending) : "the chosen step is not due";
-        history.performed(action, simulated() ? action instanceof Intervention : !fairEnd.begun());
+        history.performed(action, simulated() ? action instanceof Intervention : !recoveryPhase.begun());
         context.nextStep();
         log.nextStep();
         failures.nextStep(action);
@@ -296,8 +296,8 @@ public final class World {
         return readiness;
     }
 
-    public FairEnd fairEnd() {
-        return fairEnd;
+    public RecoveryPhase recoveryPhase() {
+        return recoveryPhase;
     }
 
     /** Returns true if a node is up but its top-level actor has stopped. */

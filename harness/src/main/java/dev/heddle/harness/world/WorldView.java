@@ -55,8 +55,8 @@ public final class WorldView implements Cluster {
     }
 
     @Override
-    public boolean isInFairEnd() {
-        return world.fairEnd().isRunning();
+    public boolean isInRecoveryPhase() {
+        return world.recoveryPhase().isRunning();
     }
 
     @Override

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 class RecordingTest {
     private static final RunOptions OPTIONS = RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(60);
 
-    private static List<String> campaign(ToyTarget target, RunOptions options) {
+    private static List<String> search(ToyTarget target, RunOptions options) {
         List<String> lines = new ArrayList<>();
         new Recording(target, target.invariants(), options, lines::add)
-                .campaign(Strategies.all().get(0), target.settings(options.network()), 3, 5);
+                .search(Strategies.all().get(0), target.settings(options.network()), 3, 5);
         return lines;
     }
 
@@ -36,8 +36,8 @@ class RecordingTest {
     @Test
     void reusedAndFreshSystemsGiveEqualRecordings() throws IOException {
         ToyTarget target = ToyTarget.of(3, Bug.VOTES_TWICE);
-        List<String> once = campaign(target, OPTIONS);
-        Optional<Difference> verdict = compare(once, campaign(target, OPTIONS.withFreshSystems(true)));
+        List<String> once = search(target, OPTIONS);
+        Optional<Difference> verdict = compare(once, search(target, OPTIONS.withFreshSystems(true)));
         assertTrue(verdict.isEmpty(), verdict::toString);
         assertEquals(5, once.stream().filter(l -> l.startsWith("execution ")).count());
         assertEquals(5, once.stream().filter(l -> l.startsWith("ended ")).count());
@@ -47,7 +47,7 @@ class RecordingTest {
     void stateThatLeaksIsFound() throws IOException {
         AtomicInteger leak = new AtomicInteger();
         ToyTarget target = ToyTarget.of(3, Bug.NONE).withClaimSuffix(() -> " " + leak.incrementAndGet());
-        Optional<Difference> verdict = compare(campaign(target, OPTIONS), campaign(target, OPTIONS));
+        Optional<Difference> verdict = compare(search(target, OPTIONS), search(target, OPTIONS));
         Difference difference = verdict.orElseThrow();
         assertTrue(difference.first().contains("claim 1"), difference::toString);
         assertTrue(difference.suspects().contains(Suspects.RANDOM), difference::toString);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The fixed order, and the deviations from it. */
+/** The default schedule, and the deviations from it. */
 class DeviationsTest {
     /** Submits tasks with these names, and returns the order in which they run. */
     private static List<String> order(Consumer<World> prepare, String... names) {

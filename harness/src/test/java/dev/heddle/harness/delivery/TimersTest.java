@@ -57,7 +57,7 @@ class TimersTest {
     }
 
     @Test
-    void aDeadlineThatOverflowsIsTheEndOfVirtualTime() {
+    void aDeadlineThatOverflowsIsTheEndOfSimulatedTime() {
         assertTrue(bench(Timing.ASYNCHRONOUS).arm("n1", "late", Long.MIN_VALUE).deadlineNanos() > START);
     }
 

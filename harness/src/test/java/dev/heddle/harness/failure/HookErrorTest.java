@@ -12,8 +12,8 @@ class HookErrorTest {
 
     @Test
     void aMissingClassIsNamedWithTheFix() {
-        assertEquals("com.example.ShopScenario.define needs the class com.example.Shop, which is not on the class path;"
-                + " add the folder or jar that holds it", message(new NoClassDefFoundError("com/example/Shop")));
+        assertEquals("com.example.ShopScenario.define needs the class com.example.Shop, which is not on the classpath;"
+                + " add the directory or jar that holds it", message(new NoClassDefFoundError("com/example/Shop")));
     }
 
     @Test

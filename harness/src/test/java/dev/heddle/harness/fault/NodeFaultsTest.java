@@ -151,7 +151,7 @@ class NodeFaultsTest {
     }
 
     @Test
-    void aCorruptedMessageKeepsItsTurnInAFairEnd() {
+    void aCorruptedMessageKeepsItsTurnInARecoveryPhase() {
         bench.send("n1", "n2", "before");
         bench.deliverAll();
         ToyMessage first = bench.send("n1", "n2", "first");

@@ -12,39 +12,39 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileErrorsTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private String to(Path file) {
         return FileErrors.to(file, assertThrows(IOException.class, () -> WholeFile.write(file, "")));
     }
 
     @Test
-    void reportsAFolderGivenAsAFile() {
-        assertEquals("it is a folder", to(folder));
+    void reportsADirectoryGivenAsAFile() {
+        assertEquals("it is a directory", to(directory));
     }
 
     @Test
-    void reportsAFileGivenAsAFolder() throws IOException {
-        Path file = Files.createFile(folder.resolve("file"));
-        assertEquals("'" + file + "' is not a folder", to(file.resolve("x")));
-        assertEquals("'" + file + "' is not a folder", to(file.resolve("x/y")));
-        assertEquals("'" + file + "' is not a folder", FileErrors.in(file, new IOException()));
+    void reportsAFileGivenAsADirectory() throws IOException {
+        Path file = Files.createFile(directory.resolve("file"));
+        assertEquals("'" + file + "' is not a directory", to(file.resolve("x")));
+        assertEquals("'" + file + "' is not a directory", to(file.resolve("x/y")));
+        assertEquals("'" + file + "' is not a directory", FileErrors.in(file, new IOException()));
     }
 
     @Test
-    void namesAMissingFolder() {
-        assertEquals("there is no folder " + folder.resolve("none"), to(folder.resolve("none/x")));
+    void namesAMissingDirectory() {
+        assertEquals("there is no directory " + directory.resolve("none"), to(directory.resolve("none/x")));
     }
 
     @Test
-    void namesTheUnwritableFolderInsteadOfItsChild() {
+    void namesTheUnwritableDirectoryInsteadOfItsChild() {
         AccessDeniedException denied = new AccessDeniedException("some temporary name");
-        assertEquals("permission denied: " + folder, FileErrors.to(folder.resolve("x"), denied));
-        assertEquals("permission denied: " + folder, FileErrors.in(folder.resolve("a/b"), denied));
+        assertEquals("permission denied: " + directory, FileErrors.to(directory.resolve("x"), denied));
+        assertEquals("permission denied: " + directory, FileErrors.in(directory.resolve("a/b"), denied));
     }
 
     @Test
     void otherErrorsKeepTheirMessage() {
-        assertEquals("no space left", FileErrors.to(folder.resolve("x"), new IOException("no space left")));
+        assertEquals("no space left", FileErrors.to(directory.resolve("x"), new IOException("no space left")));
     }
 }

@@ -21,8 +21,8 @@ class RunDirectoryTest {
     @TempDir
     Path out;
 
-    private static List<String> names(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(f -> f.getFileName().toString()).sorted().toList();
         }
     }
@@ -65,7 +65,7 @@ class RunDirectoryTest {
         assertEquals(List.of("found.schedule"), names(run));
     }
 
-    /** The target of the rename is a folder that is not empty, so the last step fails. */
+    /** The target of the rename is a directory that is not empty, so the last step fails. */
     @Test
     void aWriteThatFailsLeavesNothingBehind() throws IOException {
         Path run = RunDirectory.create(out, "raft", List.of(), 7);
@@ -75,7 +75,7 @@ class RunDirectoryTest {
     }
 
     @Test
-    void aFolderThatCannotBeWrittenIsAnError() throws IOException {
+    void aDirectoryThatCannotBeWrittenIsAnError() throws IOException {
         Path file = Files.writeString(out.resolve("file"), "");
         assertThrows(IOException.class, () -> RunDirectory.create(file, "raft", List.of(), 7));
         assertThrows(IOException.class, () -> RunDirectory.create(file.resolve("below"), "raft", List.of(), 7));

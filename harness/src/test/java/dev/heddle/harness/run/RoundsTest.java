@@ -116,12 +116,12 @@ class RoundsTest {
         try (Replayer replayer = new Replayer(TARGET, List.of(), HEADER)) {
             replayer.strict(parse("at 0s settle 1s", "at 5s end"), StepListener.NONE);
             assertInstanceOf(End.class, At.plain(replayer.coordinator().events().get(1)));
-            assertEquals(ExecutionEnd.FAIR_END, replayer.coordinator().end());
+            assertEquals(ExecutionEnd.RECOVERY_PHASE, replayer.coordinator().end());
         }
     }
 
     @Test
-    void aFaultAfterAFairEndNeedsANewRound() {
+    void aFaultAfterARecoveryPhaseNeedsANewRound() {
         assertThrows(ScheduleException.class, () -> parse("at 1s settle 1s", "at 3s crash n1", "at 4s end"));
     }
 

@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the events of a fair end, how it is recorded, and when it stops. */
+/** Tests the events of a recovery phase, how it is recorded, and when it stops. */
 class SettlingTest {
     private static final ToyTarget TARGET = ToyTarget.of(3, Bug.NONE);
     private final List<String> trace = new ArrayList<>();
@@ -59,7 +59,7 @@ class SettlingTest {
     }
 
     @Test
-    void fairEndRecoversAllNodesAndAnswersTheProbe() {
+    void recoveryPhaseRecoversAllNodesAndAnswersTheProbe() {
         assertEquals(new Outcome.Passed(), run(TARGET, List.of(), """
                 boot n1
                 boot n2
@@ -128,7 +128,7 @@ class SettlingTest {
     }
 
     @Test
-    void timersFireInTheOrderOfVirtualTime() {
+    void timersFireInTheOrderOfSimulatedTime() {
         run(TARGET, List.of(new ToyLiveness(cluster -> false)), "boot n1\nboot n2\nboot n3\nsettle 450ms\n");
         assertEquals(
                 List.of("fire n1 claim #1", "fire n2 claim #1", "fire n1 claim #2", "fire n3 claim #1",
@@ -162,12 +162,12 @@ class SettlingTest {
     }
 
     @Test
-    void livenessIsNotCheckedWithoutAFairEnd() {
+    void livenessIsNotCheckedWithoutARecoveryPhase() {
         assertEquals(new Outcome.Passed(), run(TARGET, List.of(new ToyLiveness(cluster -> false)), "boot n1\n"));
     }
 
     @Test
-    void endlessFairEndIsUndecided() {
+    void endlessRecoveryPhaseIsUndecided() {
         ToyTarget busy = TARGET.withOnStart((world, node) -> again(world.port(), node));
         assertEquals(new Outcome.Passed(), run(busy, List.of(new ToyLiveness(cluster -> false)), "settle 10s\n"));
         assertTrue(world.deliveries() >= 20_000);
@@ -178,7 +178,7 @@ class SettlingTest {
     }
 
     @Test
-    void stepInvariantsAreCheckedDuringAFairEnd() {
+    void stepInvariantsAreCheckedDuringARecoveryPhase() {
         ToyTarget wrong = ToyTarget.of(3, Bug.VOTES_TWICE);
         String lines = Script.TWO_LEADERS.substring(0, Script.TWO_LEADERS.indexOf("deliver n2 -> n1 grant"))
                 + "settle 10s\n";
@@ -200,7 +200,7 @@ class SettlingTest {
     }
 
     @Test
-    void replayRecomputesTheFairEnd() {
+    void replayRecomputesTheRecoveryPhase() {
         run(TARGET, List.of(ToyLiveness.leader()), "boot n1\nboot n2\nboot n3\ncrash n1\nsettle 10s\n");
         List<String> first = List.copyOf(trace);
         trace.clear();
@@ -213,7 +213,7 @@ class SettlingTest {
     }
 
     @Test
-    void someExecutionsGetAFairEndAndOthersAreUnchanged() {
+    void someExecutionsGetARecoveryPhaseAndOthersAreUnchanged() {
         int settled = 0;
         try (Coordinator coordinator = new Coordinator(TARGET, List.of(), RunOptions.on(NetworkKind.FIFO))) {
             for (int seed = 0; seed < 300; seed++) {

@@ -20,7 +20,7 @@ class TraceWriterTest {
     }
 
     @Test
-    void aStoryOfAnElectionACommandACrashAndAFailure() {
+    void aExplanationOfAnElectionACommandACrashAndAFailure() {
         assertEquals(
                 """
                         boot n1

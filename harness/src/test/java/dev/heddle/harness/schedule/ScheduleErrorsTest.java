@@ -145,27 +145,27 @@ class ScheduleErrorsTest {
     }
 
     @Test
-    void bytesThatAreNotUtf8(@TempDir Path folder) throws IOException {
+    void bytesThatAreNotUtf8(@TempDir Path directory) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.writeBytes((HEAD + "\nboot n1\ncommand c1 -> n1 é").getBytes(StandardCharsets.ISO_8859_1));
         bytes.writeBytes("\n".getBytes(StandardCharsets.UTF_8));
-        Path file = Files.write(folder.resolve("a.schedule"), bytes.toByteArray());
+        Path file = Files.write(directory.resolve("a.schedule"), bytes.toByteArray());
         String message = assertThrows(ScheduleException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
                 .getMessage();
         assertEquals(file + ":8: not a schedule: invalid UTF-8", message);
     }
 
     @Test
-    void aCharacterThatIsCutAtTheEnd(@TempDir Path folder) throws IOException {
-        Path file = Files.write(folder.resolve("a.schedule"), new byte[] {'h', '\n', (byte) 0xe6, (byte) 0xbc});
+    void aCharacterThatIsCutAtTheEnd(@TempDir Path directory) throws IOException {
+        Path file = Files.write(directory.resolve("a.schedule"), new byte[] {'h', '\n', (byte) 0xe6, (byte) 0xbc});
         String message = assertThrows(ScheduleException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
                 .getMessage();
         assertEquals(file + ":2: not a schedule: invalid UTF-8", message);
     }
 
     @Test
-    void aFileTooLargeToBeASchedule(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("large.schedule");
+    void aFileTooLargeToBeASchedule(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("large.schedule");
         try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
             sparse.setLength((256L << 20) + 1);
         }
@@ -175,7 +175,7 @@ class ScheduleErrorsTest {
     }
 
     @Test
-    void missingFile(@TempDir Path folder) {
-        assertThrows(NoSuchFileException.class, () -> ScheduleFormat.read(folder.resolve("none"), Faults.VOCABULARY));
+    void missingFile(@TempDir Path directory) {
+        assertThrows(NoSuchFileException.class, () -> ScheduleFormat.read(directory.resolve("none"), Faults.VOCABULARY));
     }
 }

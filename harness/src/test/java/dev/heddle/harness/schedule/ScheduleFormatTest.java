@@ -152,11 +152,11 @@ class ScheduleFormatTest {
     }
 
     @Test
-    void filesAreReadAsUtf8(@TempDir Path folder) throws Exception {
+    void filesAreReadAsUtf8(@TempDir Path directory) throws Exception {
         Schedule schedule = new Schedule(
                 Header.of("toy", 1, 0), List.of(new Command("c1", "n1", "漢字 😀 é")));
         Path file = Files.write(
-                folder.resolve("a.schedule"), ScheduleFormat.write(schedule).getBytes(StandardCharsets.UTF_8));
+                directory.resolve("a.schedule"), ScheduleFormat.write(schedule).getBytes(StandardCharsets.UTF_8));
         assertEquals(schedule, ScheduleFormat.read(file, Faults.VOCABULARY));
     }
 

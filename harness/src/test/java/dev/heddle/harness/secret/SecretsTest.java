@@ -48,7 +48,7 @@ class SecretsTest {
     }
 
     @Test
-    void keepsWhatStoriesNeed() {
+    void keepsWhatExplanationsNeed() {
         assertMasks(Secrets::mask, """
                 Write[token=3, fencingToken=1767225600000000, key=customer-123456789, value=x]
                 Grant[token=FencingTokenOfLease[generationNumber=3], lockToken=Some(n1-3)]

@@ -102,7 +102,7 @@ class AtCallsTest {
     }
 
     @Test
-    void theFairEndEndsTheDelayOfACallThatIsOnItsWay() {
+    void theRecoveryPhaseEndsTheDelayOfACallThatIsOnItsWay() {
         Bench bench = calling(List.of("write"));
         assertTrue(bench.follow("slow-service n1 60s"));
         assertTrue(bench.follow("settle 10s"));

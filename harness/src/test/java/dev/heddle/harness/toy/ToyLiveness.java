@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A liveness property that must hold after a fair end.
+ * A liveness property that must hold after a recovery phase.
  *
  * @param holds tests whether the property holds
  */

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * A liveness property, which must hold at the fair end of an execution.
+ * A liveness property, which must hold at the recovery phase of an execution.
  *
  * <p>To avoid false alarms, executions are judged only if all nodes were started before the first command: a message to
  * a node that was never started is lost without a fault. A minimized schedule may not start every node.
  */
-record Eventually(String id, Supplier<FairEndMonitor> property) implements Invariant {
+record Eventually(String id, Supplier<RecoveryPhaseMonitor> property) implements Invariant {
     @Override
     public Monitor newMonitor() {
         return new EventuallyMonitor(property.get());
@@ -24,13 +24,13 @@ record Eventually(String id, Supplier<FairEndMonitor> property) implements Invar
 
     @Override
     public String needs() {
-        return LivenessMonitor.FAIR_END + ", with all nodes started before the first command";
+        return LivenessMonitor.RECOVERY_PHASE + ", with all nodes started before the first command";
     }
 
     private static final class EventuallyMonitor extends LivenessMonitor {
-        private final FairEndMonitor property;
+        private final RecoveryPhaseMonitor property;
 
-        EventuallyMonitor(FairEndMonitor property) {
+        EventuallyMonitor(RecoveryPhaseMonitor property) {
             this.property = property;
         }
 

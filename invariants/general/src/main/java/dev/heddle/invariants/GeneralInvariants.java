@@ -51,7 +51,7 @@ public final class GeneralInvariants {
      * Returns {@code no-progress}: a system without faults that runs fairly leaves no client waiting. For scenarios
      * that {@code settle}.
      *
-     * @param progress accepts the answers that count. If the scenario has a probe, some node must give one of these
+     * @param progress accepts the replies that count. If the scenario has a probe, some node must give one of these
      *     answers within the time in which the scenario settles; without a probe, every command of an execution without
      *     faults must get one.
      */
@@ -59,13 +59,13 @@ public final class GeneralInvariants {
         return new NoProgress(progress, false);
     }
 
-    /** Returns {@code no-progress} in a stricter form: a probe does not replace the answers to the other commands. */
+    /** Returns {@code no-progress} in a stricter form: a probe does not replace the replies to the other commands. */
     public static Invariant eachCommandAnswered() {
         return new NoProgress(answer -> true, true);
     }
 
     /**
-     * Returns an invariant that is checked when the fair end of an execution is over. For scenarios that {@code
+     * Returns an invariant that is checked when the recovery phase of an execution is over. For scenarios that {@code
      * settle}. Executions in which a client sent a command before all nodes were started are not checked.
      *
      * @param broken returns the violation, or null if the property holds
@@ -74,13 +74,13 @@ public final class GeneralInvariants {
         return eventually(id, () -> broken::apply);
     }
 
-    /** Returns an invariant that is checked when the fair end is over, and depends on the execution's history. */
-    public static Invariant eventually(String id, Supplier<FairEndMonitor> property) {
+    /** Returns an invariant that is checked when the recovery phase is over, and depends on the execution's history. */
+    public static Invariant eventually(String id, Supplier<RecoveryPhaseMonitor> property) {
         return new Eventually(id, property);
     }
 
     /**
-     * Returns {@code no-leaks}: when the fair end is over, no node has more than some {@link Leftover}s of one origin.
+     * Returns {@code no-leaks}: when the recovery phase is over, no node has more than some {@link Leftover}s of one origin.
      */
     public static Invariant noLeaks(int allowed) {
         return eventually(NoLeaks.ID, () -> new NoLeaks(allowed));

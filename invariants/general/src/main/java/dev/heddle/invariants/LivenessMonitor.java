@@ -4,10 +4,10 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
 
-/** A monitor that records whether its property was checked at a fair end. */
-public abstract class LivenessMonitor implements FairEndMonitor {
-    /** The condition of every invariant that is checked at a fair end, for {@link Invariant#needs}. */
-    public static final String FAIR_END = "an execution with a complete fair end (Scenario.settles)";
+/** A monitor that records whether its property was checked at a recovery phase. */
+public abstract class LivenessMonitor implements RecoveryPhaseMonitor {
+    /** The condition of every invariant that is checked at a recovery phase, for {@link Invariant#needs}. */
+    public static final String RECOVERY_PHASE = "an execution with a complete recovery phase (Scenario.settles)";
 
     private boolean judged;
 

@@ -4,8 +4,8 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
-/** No leaks: when the fair end is over, no node has more than the allowed number of things from one origin. */
-record NoLeaks(int allowed) implements FairEndMonitor {
+/** No leaks: when the recovery phase is over, no node has more than the allowed number of things from one origin. */
+record NoLeaks(int allowed) implements RecoveryPhaseMonitor {
 
     static final String ID = "no-leaks";
 

@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Detects a client that still waits for an answer after the system has run fairly and without faults.
+ * Detects a client that still waits for a reply after the system has run fairly and without faults.
  *
- * <p>Checked only at the fair end of an execution. If the scenario has a probe, at least one of the probes sent must be
+ * <p>Checked only at the recovery phase of an execution. If the scenario has a probe, at least one of the probes sent must be
  * answered as promised. Without a probe, every command must be answered, provided that no fault has happened since the
  * execution began: then no command can have been lost.
  *
  * <p>There are no false alarms for a target that makes this promise. Probes are sent when all nodes are up and
  * connected, no later message is lost, and the run lasts as long as the target claims to need. Commands that a crash, a
- * partition or a drop may have lost need no answer. A run that is still busy at its limit of deliveries is not judged.
+ * partition or a drop may have lost need no reply. A run that is still busy at its limit of deliveries is not judged.
  *
- * @param progress accepts the answers that count as progress. An error never counts as the answer to a probe.
- * @param despiteProbe true if every command of an execution without faults needs an answer even if there is a probe
+ * @param progress accepts the replies that count as progress. An error never counts as the reply to a probe.
+ * @param despiteProbe true if every command of an execution without faults needs a reply even if there is a probe
  */
 record NoProgress(Predicate<String> progress, boolean despiteProbe) implements Invariant {
     static final String ID = "no-progress";
@@ -43,16 +43,16 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
 
     @Override
     public String needs() {
-        return LivenessMonitor.FAIR_END + ", and either a probe (Property.repliesAgain), or no faults and an answer"
+        return LivenessMonitor.RECOVERY_PHASE + ", and either a probe (Property.repliesAgain), or no faults and a reply"
                 + " that is not an error";
     }
 
     private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {
         private final List<ClientEvent> operations = new ArrayList<>();
         private final BitSet answered = new BitSet();
-        /** The operations that are probes of this round. A late answer to an earlier probe proves nothing. */
+        /** The operations that are probes of this round. A late reply to an earlier probe proves nothing. */
         private final BitSet probes = new BitSet();
-        /** The last answer to a probe that was an error, or null. */
+        /** The last reply to a probe that was an error, or null. */
         private String refusal;
         private ClientEvent lastProbe;
         private int seen;
@@ -88,7 +88,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
             if (probed && !probeAnswered) {
                 return Violation.of(ID, List.of(), Clause.of(
                         "after faults have stopped, no node answers as promised to %s%s", lastProbe.text(),
-                        refusal == null ? "" : Clause.of("; the last answer is %s", Text.line(refusal))));
+                        refusal == null ? "" : Clause.of("; the last reply is %s", Text.line(refusal))));
             } else if (probed && !despiteProbe || !cluster.faultFree() || waiting >= operations.size()) {
                 return null;
             }
@@ -104,7 +104,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
         private void read(Cluster cluster) {
             List<ClientEvent> events = cluster.clients();
             while (seen < events.size()) {
-                take(events.get(seen++), cluster.isInFairEnd());
+                take(events.get(seen++), cluster.isInRecoveryPhase());
             }
         }
 
@@ -115,7 +115,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
                 lastProbe = probe ? event : lastProbe;
                 if (event.operation() == operations.size()) {
                     operations.add(event);
-                    // Only one of the probes needs an answer, and the queries of other properties get too little time.
+                    // Only one of the probes needs a reply, and the queries of other properties get too little time.
                     answered.set(event.operation(), probe || late);
                 }
             } else if (progress.test(event.text())) {

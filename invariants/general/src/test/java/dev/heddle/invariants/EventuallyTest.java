@@ -57,7 +57,7 @@ class EventuallyTest {
     @Test
     void aMonitorCanSendQueriesAndReportThatItCheckedNothing() {
         List<Query> queries = List.of(new Query("c1", List.of("n1"), "get"));
-        Monitor own = GeneralInvariants.eventually("readable", () -> new FairEndMonitor() {
+        Monitor own = GeneralInvariants.eventually("readable", () -> new RecoveryPhaseMonitor() {
             @Override
             public Violation unmet(Cluster nodes) {
                 return null;

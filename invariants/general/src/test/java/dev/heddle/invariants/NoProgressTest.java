@@ -12,7 +12,7 @@ import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests which commands must be answered by the fair end of an execution. */
+/** Tests which commands must be answered by the recovery phase of an execution. */
 class NoProgressTest {
     private final FakeCluster cluster = new FakeCluster(2);
     private final Monitor monitor = GeneralInvariants.noProgress(answer -> answer.equals("ok")).newMonitor();

@@ -111,7 +111,7 @@ class NoUncaughtExceptionTest {
 
     @Test
     void aMissingClassIsNamedWithTheFix() {
-        assertEquals("n2/worker needs the class app.Order, which is not on the class path; add the folder or jar that"
+        assertEquals("n2/worker needs the class app.Order, which is not on the classpath; add the directory or jar that"
                 + " holds it", thrown(at(new NoClassDefFoundError("app/Order"), "app.Server.on")).detail());
     }
 

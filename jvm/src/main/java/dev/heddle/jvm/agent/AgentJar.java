@@ -20,13 +20,13 @@ public final class AgentJar {
 
     /**
      * Writes the jar, and returns the flag that loads it. The jar holds only a manifest, because the child has Heddle
-     * on its class path, possibly as a folder.
+     * on its classpath, possibly as a directory.
      */
     public static String flag(Path file) throws IOException {
         return flag(file, Agent.class, new Manifest());
     }
 
-    /** Writes the jar of another agent of this module, for a JVM that does not have Heddle on its class path. */
+    /** Writes the jar of another agent of this module, for a JVM that does not have Heddle on its classpath. */
     public static String flag(Path file, Class<?> agent) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH,

@@ -10,18 +10,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** A folder. The entries of a real folder appear in it when they are first needed. */
+/** A directory. The entries of a real directory appear in it when they are first needed. */
 public final class Directory extends Inode {
     /** The listeners that are told the name of each entry that changes. */
     final List<BiConsumer<WatchEvent.Kind<Path>, String>> watchers = new ArrayList<>();
 
-    /** True once a listing needs no further look at the real folder. */
+    /** True once a listing needs no further look at the real directory. */
     boolean listed;
 
     private final RealFiles real;
     private final Map<String, Inode> entries = new TreeMap<>();
 
-    /** The names for which the real folder no longer matters. */
+    /** The names for which the real directory no longer matters. */
     private final Set<String> known = new HashSet<>();
 
     Directory(RealFiles real) {

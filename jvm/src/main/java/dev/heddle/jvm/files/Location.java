@@ -80,7 +80,7 @@ public record Location(Directory directory, String name, Inode inode) {
         Errno.EACCES.raiseIf(!directory.allows(Inode.WRITE));
     }
 
-    /** Notes an action for the story. The template has a {@code %s} for the path. */
+    /** Notes an action for the explanation. The template has a {@code %s} for the path. */
     void note(String template) {
         note(path -> Clause.of(template, path));
     }

@@ -40,10 +40,10 @@ final class RealFiles {
         this.files = files;
     }
 
-    /** Returns a new inode for an entry of a real folder, or null if there is none that can be shown. */
-    Inode find(Path folder, String name) {
+    /** Returns a new inode for an entry of a real directory, or null if there is none that can be shown. */
+    Inode find(Path parent, String name) {
         return read(null, () -> {
-            Path path = folder.resolve(name);
+            Path path = parent.resolve(name);
             if (REPLACED.containsKey(path)) {
                 return shown(new RegularFile(this, REPLACED.get(path).length()), path, 0644);
             }
@@ -61,7 +61,7 @@ final class RealFiles {
     }
 
     /**
-     * Returns a new inode for a real folder. The temporary folder is listed as empty, because other programs keep
+     * Returns a new inode for a real directory. The temporary directory is listed as empty, because other programs keep
      * changing it.
      */
     Directory directory(Path path) {
@@ -84,9 +84,9 @@ final class RealFiles {
         return inode;
     }
 
-    List<String> list(Path folder) {
+    List<String> list(Path parent) {
         return read(List.of(), () -> {
-            try (Stream<Path> entries = Files.list(folder)) {
+            try (Stream<Path> entries = Files.list(parent)) {
                 return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
             }
         });

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * The files of one machine in one execution. They survive the end of a process.
  *
- * <p>The files of the real machine show through under their real names, and are never changed. The folders
+ * <p>The files of the real machine show through under their real names, and are never changed. The directories
  * {@code /proc} and {@code /sys} describe the real machine, so they are empty.
  */
 public final class SimulatedFileSystem {

@@ -95,9 +95,9 @@ public final class FileCalls {
     }
 
     @Intercept.Native(value = ANY + "list", when = "usesFiles")
-    public static String[] list(Object system, File folder) {
+    public static String[] list(Object system, File directory) {
         return orElse(null,
-                () -> Descriptors.files().list(locate(folder, true).asDirectory()).toArray(new String[0]));
+                () -> Descriptors.files().list(locate(directory, true).asDirectory()).toArray(new String[0]));
     }
 
     @Intercept.Native(value = ANY + "getSpace", when = "usesFiles")
@@ -135,8 +135,8 @@ public final class FileCalls {
     }
 
     @Intercept.Native(value = ANY + "createDirectory", when = "usesFiles")
-    public static boolean createDirectory(Object system, File folder) {
-        return succeeds(() -> Descriptors.files().createDirectory(locate(folder, false), 0777));
+    public static boolean createDirectory(Object system, File directory) {
+        return succeeds(() -> Descriptors.files().createDirectory(locate(directory, false), 0777));
     }
 
     @Intercept.Native(value = UNIX + "delete0", when = "usesFiles")

@@ -38,12 +38,12 @@ public final class WatchCalls {
 
     @Intercept.Body(value = "sun.nio.fs.UnixPath.register", when = "isSimulated")
     public static WatchKey register(Object path, WatchService service, WatchEvent.Kind<?>[] kinds) throws IOException {
-        Path folder = (Path) path;
-        if (!Files.readAttributes(folder, BasicFileAttributes.class).isDirectory()) {
-            throw new NotDirectoryException(folder.toString());
+        Path watched = (Path) path;
+        if (!Files.readAttributes(watched, BasicFileAttributes.class).isDirectory()) {
+            throw new NotDirectoryException(watched.toString());
         }
         Directory directory =
-                Unix.transfer(() -> Descriptors.files().locate(folder.toAbsolutePath().toString(), true).asDirectory());
-        return ((SimulatedWatchService) service).register(folder, directory, List.of(kinds));
+                Unix.transfer(() -> Descriptors.files().locate(watched.toAbsolutePath().toString(), true).asDirectory());
+        return ((SimulatedWatchService) service).register(watched, directory, List.of(kinds));
     }
 }

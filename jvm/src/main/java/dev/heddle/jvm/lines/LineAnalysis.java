@@ -105,8 +105,8 @@ public final class LineAnalysis {
         }).sorted(Comparator.comparing(SourceFile::path)).toList();
     }
 
-    private static String path(String folder, String file) {
-        return (folder.isEmpty() ? "" : folder + "/") + file;
+    private static String path(String directory, String file) {
+        return (directory.isEmpty() ? "" : directory + "/") + file;
     }
 
     private static SortedMap<Integer, Reach> lines(ISourceNode node) {

@@ -16,7 +16,7 @@ import java.util.zip.ZipFile;
 /** The search for source files in the places where builds keep them. */
 public final class SourceLookup {
 
-    /** The number of folders between a module and its classes, as in Gradle's {@code build/classes/java/main}. */
+    /** The number of directories between a module and its classes, as in Gradle's {@code build/classes/java/main}. */
     private static final int MAX_DEPTH = 4;
     private static final List<String> ROOTS = List.of("src/main/java", "src/main/scala", "src/main/kotlin",
             "src/test/java", "src/test/scala", "src/test/kotlin", "src", "app", "");
@@ -26,7 +26,7 @@ public final class SourceLookup {
     /**
      * Returns the lines of a source file with its secrets masked, or none if it cannot be found or read.
      *
-     * @param classes the folder or jar with its classes
+     * @param classes the directory or jar with its classes
      * @param path the package and the name, such as {@code com/example/Cart.java}
      */
     public static List<String> read(Path classes, String path) {

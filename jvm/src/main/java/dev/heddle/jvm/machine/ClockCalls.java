@@ -9,7 +9,7 @@ import dev.heddle.jvm.rewriting.Intercept;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
-/** The clocks. They show virtual time in a simulation. */
+/** The clocks. They show simulated time in a simulation. */
 public final class ClockCalls {
     private ClockCalls() {}
 
@@ -43,7 +43,7 @@ public final class ClockCalls {
         return carrier == null ? System.currentTimeMillis() : TimeUnit.NANOSECONDS.toMillis(wallNanos(carrier));
     }
 
-    /** Returns the virtual time. All classes of {@code java.time} read the system clock through this method. */
+    /** Returns the simulated time. All classes of {@code java.time} read the system clock through this method. */
     @Intercept.Body("java.time.Clock.currentInstant")
     public static Instant currentInstant() {
         poll();

@@ -100,7 +100,7 @@ public final class CollectorCalls {
     }
 
     /**
-     * Waits for a reference in virtual time.
+     * Waits for a reference in simulated time.
      *
      * @param millis 0 for no limit
      */

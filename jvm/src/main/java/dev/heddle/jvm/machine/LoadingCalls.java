@@ -54,7 +54,7 @@ public final class LoadingCalls {
     }
 
     /**
-     * Returns true if the class path under test has the same bytes for a class as a loader of the application. Plugin
+     * Returns true if the classpath under test has the same bytes for a class as a loader of the application. Plugin
      * systems load Akka through such a loader. If that loader defined the class, it would not be woven, and each
      * process would have to load it again.
      */
@@ -68,8 +68,8 @@ public final class LoadingCalls {
         URL woven = own == null ? null : thread.process().loader().getResource(resource);
         boolean same = woven != null && Arrays.equals(read(own), read(woven));
         if (!same && own != null && name.endsWith(".actor.ActorSystem")) {
-            throw thread.refuse("loaded " + name + " from " + own + ", which is not on the class path under test",
-                    "add that jar to the class path, in place of any other version of it");
+            throw thread.refuse("loaded " + name + " from " + own + ", which is not on the classpath under test",
+                    "add that jar to the classpath, in place of any other version of it");
         }
         return same;
     }
@@ -102,7 +102,7 @@ public final class LoadingCalls {
                 || type.getName().equals("java.security.AccessController"));
     }
 
-    /** Returns the loader of the class path under test, which a real deployment has as its system class loader. */
+    /** Returns the loader of the classpath under test, which a real deployment has as its system class loader. */
     @Intercept.Body(value = "java.lang.ClassLoader.getSystemClassLoader", when = "asksForClassPath")
     public static ClassLoader systemLoader() {
         return SimulatedProcess.current().loader();

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The JDK's cache of host names, for one process and in virtual time. It reads its settings at the first lookup. */
+/** The JDK's cache of host names, for one process and in simulated time. It reads its settings at the first lookup. */
 final class NameCache {
     private static final int DEFAULT_SECONDS = 30;
 

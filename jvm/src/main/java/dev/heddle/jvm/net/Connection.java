@@ -513,7 +513,7 @@ public final class Connection implements Impairments.Flow {
         }
     }
 
-    /** Closes this end without telling the peer, as a loss of power does. It answers later segments with a reset. */
+    /** Closes this end without telling the peer, as a power loss does. It answers later segments with a reset. */
     void losePower() {
         if (peerNode == null || peerNode == node) {
             abort();

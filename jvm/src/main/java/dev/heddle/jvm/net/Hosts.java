@@ -81,7 +81,7 @@ public final class Hosts {
         return resolve(name, Long.MAX_VALUE);
     }
 
-    /** Returns the address that a host name had at a virtual time, or null. */
+    /** Returns the address that a host name had at a simulated time, or null. */
     InetAddress resolve(String name, long nanos) {
         Host host = nodes.stream().filter(node -> node.name().equalsIgnoreCase(name)).findFirst().map(Hosts::hostOf)
                 .orElse(names.get(name));

@@ -38,7 +38,7 @@ public record NameServer(Port port, Hosts hosts, Node client) {
      * The result of a lookup.
      *
      * @param address null if the server has failed, or the name does not exist
-     * @param nanos the virtual time that the lookup takes
+     * @param nanos the simulated time that the lookup takes
      */
     public record Lookup(InetAddress address, boolean failed, long nanos) {}
 

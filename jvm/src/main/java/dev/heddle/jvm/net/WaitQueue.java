@@ -12,7 +12,7 @@ public interface WaitQueue {
      * Suspends the calling thread until a condition holds. Returns false if the time is over first, or the thread is
      * interrupted.
      *
-     * @param nanos the longest wait in virtual time, or {@link #FOREVER}
+     * @param nanos the longest wait in simulated time, or {@link #FOREVER}
      */
     boolean await(BooleanSupplier condition, long nanos);
 

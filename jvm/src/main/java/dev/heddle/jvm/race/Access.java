@@ -42,7 +42,7 @@ public sealed interface Access {
             return target != null && isActor(target.getClass()) && !isOfLibrary(target.getClass());
         }
 
-        /** Returns the field as {@code Cart.count}, or an empty text for a captured variable. */
+        /** Returns the field as {@code Cart.count}, or an empty string for a captured variable. */
         public String shortName() {
             return name.startsWith("scala/runtime/") ? "" : name.substring(name.lastIndexOf('/') + 1);
         }

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The notes about the application's accesses to memory, by which a story traces a value back to its writer. */
+/** The notes about the application's accesses to memory, by which an explanation traces a value back to its writer. */
 public final class AccessNotes {
     private static final int MAX_PER_STEP = 5_000;
     /** The number of recently used objects that are told apart for each variable. */

@@ -42,7 +42,7 @@ public final class Classes {
         return new Classes(bytes, scopes, outlines, lookups);
     }
 
-    /** Returns these classes and one more, which no class path has. */
+    /** Returns these classes and one more, which no classpath has. */
     Classes with(String name, byte[] added, Scope scope) {
         return new Classes(other -> other.equals(name) ? added : bytes.apply(other),
                 other -> other.equals(name) ? scope : scopes.apply(other));

@@ -75,7 +75,7 @@ final class PreemptionPoints implements Opcodes {
         beforeSuper = method.name.equals("<init>");
     }
 
-    /** Returns true for a method reference such as {@code list::add}, which needs a place of its own. */
+    /** Returns true for a method reference such as {@code list::add}, which needs a source location of its own. */
     static boolean isAccess(Handle target) {
         return target.getTag() != H_INVOKESTATIC && MUTABLE.matcher(target.getOwner()).matches();
     }

@@ -11,6 +11,6 @@ public interface RewriterOwner {
     /** Returns the scope of a class that is named with dots. */
     Scope scope(String className);
 
-    /** Returns the loader's folders and jars, in the form of the property {@code java.class.path}. */
+    /** Returns the loader's directories and jars, in the form of the property {@code java.class.path}. */
     String classPath();
 }

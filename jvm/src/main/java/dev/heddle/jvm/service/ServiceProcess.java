@@ -86,7 +86,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
         port().ready(task, () -> process.run(owner, code));
     }
 
-    /** Runs code after some virtual time, unless the result is {@linkplain Port#cancel cancelled}. */
+    /** Runs code after some simulated time, unless the result is {@linkplain Port#cancel cancelled}. */
     public Timer schedule(long delayNanos, Runnable code) {
         Timer timer = new Timer(owner, port().nowNanos() + delayNanos) {
             @Override

@@ -24,8 +24,8 @@ class AgentTest {
 
     @Test
     @Tag("long")
-    void aJvmThatIsStartedWithTheAgentNeedNotAttach(@TempDir Path folder) throws Exception {
-        assertEquals("installed", outputWithoutAttaching(AgentJar.flag(folder.resolve("agent.jar"))));
+    void aJvmThatIsStartedWithTheAgentNeedNotAttach(@TempDir Path directory) throws Exception {
+        assertEquals("installed", outputWithoutAttaching(AgentJar.flag(directory.resolve("agent.jar"))));
     }
 
     @Test

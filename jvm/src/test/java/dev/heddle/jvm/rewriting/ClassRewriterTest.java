@@ -52,19 +52,19 @@ class ClassRewriterTest implements Opcodes {
         code.visitMethodInsn(INVOKESTATIC, "java/lang/Thread", "sleep", "(J)V", false);
     }
 
-    private static String storyOfTwoNodes(byte[] bytes) throws ReflectiveOperationException {
-        return storyOfTwoNodes(Map.of(NAME, bytes));
+    private static String transcriptOfTwoNodes(byte[] bytes) throws ReflectiveOperationException {
+        return transcriptOfTwoNodes(Map.of(NAME, bytes));
     }
 
-    private static String storyOfTwoNodes(Map<String, byte[]> classes) throws ReflectiveOperationException {
+    private static String transcriptOfTwoNodes(Map<String, byte[]> classes) throws ReflectiveOperationException {
         Method run = new RewritingLoader(classes).loadClass(NAME).getMethod("run");
-        return new Simulation(2, () -> Simulation.noteTime(run.invoke(null))).story();
+        return new Simulation(2, () -> Simulation.noteTime(run.invoke(null))).transcript();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {V1_1, V1_4, V1_5, V1_6, V1_7, V17})
     void classesOfAllVersions(int version) throws ReflectiveOperationException {
-        assertEquals("1 at 2s\n1 at 2s", storyOfTwoNodes(generate(version, ACC_SYNCHRONIZED, code -> {
+        assertEquals("1 at 2s\n1 at 2s", transcriptOfTwoNodes(generate(version, ACC_SYNCHRONIZED, code -> {
             increment(code);
             sleep(code);
         })));
@@ -91,12 +91,12 @@ class ClassRewriterTest implements Opcodes {
             code.visitFieldInsn(PUTSTATIC, NAME, "count", "I");
         });
 
-        assertEquals("1 at 0s\n1 at 0s", storyOfTwoNodes(Map.of(NAME, user, "Holder", holder.toByteArray())));
+        assertEquals("1 at 0s\n1 at 0s", transcriptOfTwoNodes(Map.of(NAME, user, "Holder", holder.toByteArray())));
     }
 
     @Test
     void aSubroutineOfAnOldCompiler() throws ReflectiveOperationException {
-        assertEquals("1 at 0s\n1 at 0s", storyOfTwoNodes(generate(V1_2, 0, code -> {
+        assertEquals("1 at 0s\n1 at 0s", transcriptOfTwoNodes(generate(V1_2, 0, code -> {
             Label subroutine = new Label();
             Label end = new Label();
             code.visitJumpInsn(JSR, subroutine);
@@ -111,7 +111,7 @@ class ClassRewriterTest implements Opcodes {
 
     @Test
     void aMethodThatIsTooLargeForPreemptionPoints() throws ReflectiveOperationException {
-        assertEquals("2500 at 2s\n2500 at 2s", storyOfTwoNodes(generate(V17, 0, code -> {
+        assertEquals("2500 at 2s\n2500 at 2s", transcriptOfTwoNodes(generate(V17, 0, code -> {
             IntStream.range(0, 2_500).forEach(i -> increment(code));
             sleep(code);
         })));
@@ -121,7 +121,7 @@ class ClassRewriterTest implements Opcodes {
     @Test
     void aMethodThatIsTooLargeToGuardEachAccess() throws ReflectiveOperationException {
         assertEquals("8000 at 0s\n8000 at 0s",
-                storyOfTwoNodes(generate(V17, 0, code -> IntStream.range(0, 8_000).forEach(i -> increment(code)))));
+                transcriptOfTwoNodes(generate(V17, 0, code -> IntStream.range(0, 8_000).forEach(i -> increment(code)))));
     }
 
     @Test

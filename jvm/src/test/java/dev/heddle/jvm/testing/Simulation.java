@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * A target without actors: each node is a process that runs the same program.
  *
- * <p>The result of an execution is its <i>story</i>: a line for each {@linkplain #note note} of the program, and for
+ * <p>The result of an execution is its <i>transcript</i>: a line for each {@linkplain #note note} of the program, and for
  * each exception, deadlock or refusal.
  */
 public final class Simulation implements Target {
@@ -70,31 +70,31 @@ public final class Simulation implements Target {
         return this;
     }
 
-    /** Adds each step to the story, with its exact time. */
+    /** Adds each step to the transcript, with its exact time. */
     public Simulation withSteps() {
         traces = true;
         return this;
     }
 
-    /** Returns the story of a program on one node, which must be the same for several seeds. */
-    public static String story(Program main) {
-        return new Simulation(main).story();
+    /** Returns the transcript of a program on one node, which must be the same for several seeds. */
+    public static String transcript(Program main) {
+        return new Simulation(main).transcript();
     }
 
-    /** Returns the story, which must be the same for several seeds. */
-    public String story() {
-        Set<String> stories = distinctStories(3);
-        assertEquals(1, stories.size(), stories::toString);
-        return stories.iterator().next();
+    /** Returns the transcript, which must be the same for several seeds. */
+    public String transcript() {
+        Set<String> transcripts = distinctTranscripts(3);
+        assertEquals(1, transcripts.size(), transcripts::toString);
+        return transcripts.iterator().next();
     }
 
-    /** Returns the different stories of the seeds from 1 to {@code seeds}. */
-    public Set<String> distinctStories(int seeds) {
-        return new TreeSet<>(stories(LongStream.rangeClosed(1, seeds).toArray()));
+    /** Returns the different transcripts of the seeds from 1 to {@code seeds}. */
+    public Set<String> distinctTranscripts(int seeds) {
+        return new TreeSet<>(transcripts(LongStream.rangeClosed(1, seeds).toArray()));
     }
 
     /** Runs one execution for each seed, in the same simulated JVM. */
-    public List<String> stories(long... seeds) {
+    public List<String> transcripts(long... seeds) {
         RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED).withMaxDeliveries(100_000);
         try (Coordinator coordinator = new Coordinator(this, List.of(), options)) {
             return LongStream.of(seeds).mapToObj(seed -> run(coordinator, seed)).toList();
@@ -104,21 +104,21 @@ public final class Simulation implements Target {
     private String run(Coordinator coordinator, long seed) {
         Strategy replay = ScheduleReplay.strict(
                 Stream.concat(events.stream(), Stream.of(END)).map(Faults.VOCABULARY::parse).toList());
-        Story story = new Story(traces);
-        Outcome outcome = coordinator.run(seed, preempts ? new WithPreemptions(replay, new Rng(seed)) : replay, story);
+        Transcript transcript = new Transcript(traces);
+        Outcome outcome = coordinator.run(seed, preempts ? new WithPreemptions(replay, new Rng(seed)) : replay, transcript);
         if (outcome instanceof Outcome.Rejected rejected) {
-            story.lines.add("refused: " + rejected.uncontrolled().what());
+            transcript.lines.add("refused: " + rejected.uncontrolled().what());
         }
-        return String.join("\n", story.lines);
+        return String.join("\n", transcript.lines);
     }
 
-    /** Adds a line to the story. */
+    /** Adds a line to the transcript. */
     public static void note(Object text) {
         SimulatedThread thread = SimulatedThread.current();
-        thread.process().jvm().port().log().addFrom(thread.owner(), Story.NOTE, String.valueOf(text));
+        thread.process().jvm().port().log().addFrom(thread.owner(), Transcript.NOTE, String.valueOf(text));
     }
 
-    /** Adds a line to the story that ends with the virtual time, in whole seconds. */
+    /** Adds a line to the transcript that ends with the simulated time, in whole seconds. */
     public static void noteTime(Object text) {
         long nanos = SimulatedProcess.current().jvm().port().nowNanos() - World.EPOCH_NANOS;
         note(text + " at " + NANOSECONDS.toSeconds(nanos) + "s");

@@ -46,7 +46,7 @@ public final class EngineExperiment implements Experiment {
     private final RunOptions options;
     private final Map<Integer, Coordinator> coordinators = new HashMap<>();
     private final Causes causes = new Causes();
-    private final FairEnds fairEnds = new FairEnds();
+    private final RecoveryPhases recoveryPhases = new RecoveryPhases();
     private final Heartbeat heartbeat = new Heartbeat();
     private final Watchdog watchdog = new Watchdog(Thread.currentThread(), heartbeat);
     private final FreshExecutions fresh;
@@ -106,8 +106,8 @@ public final class EngineExperiment implements Experiment {
         } else if (header.timing().simulated()) {
             return run(header, any -> ScheduleReplay.lenient(candidate.schedule().events()));
         }
-        Strategy skipping = fairEnds.skippingKnown(replay, header);
-        return fairEnds.result(run(header, any -> skipping));
+        Strategy skipping = recoveryPhases.skippingKnown(replay, header);
+        return recoveryPhases.result(run(header, any -> skipping));
     }
 
     /** Returns all selective matchings in simulated time, because no message can replace another one there. */
@@ -182,7 +182,7 @@ public final class EngineExperiment implements Experiment {
 
     @Override
     public void close() {
-        fairEnds.forget();
+        recoveryPhases.forget();
         coordinators.values().stream().filter(c -> c != null).forEach(Coordinator::close);
     }
 }

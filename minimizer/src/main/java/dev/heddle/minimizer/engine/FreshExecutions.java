@@ -31,10 +31,10 @@ public record FreshExecutions(
         return new FreshExecutions(strategies, target -> settings.withWorkload(target.workload()), limits);
     }
 
-    /** Returns the strategy of one execution, with its limits and its fair end. It has one round, to be short. */
+    /** Returns the strategy of one execution, with its limits and its recovery phase. It has one round, to be short. */
     Strategy strategy(Coordinator coordinator, NumberedExecution execution) {
         Strategy complete =
                 execution.strategy(strategies, settings.apply(coordinator.target()), coordinator, limits.withRounds(1));
-        return world -> limits.deliveriesUsedUp(world) && !world.fairEnd().begun() ? null : complete.choose(world);
+        return world -> limits.deliveriesUsedUp(world) && !world.recoveryPhase().begun() ? null : complete.choose(world);
     }
 }

@@ -31,7 +31,7 @@ public final class Passes {
     }
 
     /**
-     * Returns the passes for the deviations of a test from its fixed order.
+     * Returns the passes for the deviations of a test from its default schedule.
      *
      * @param fixedOrder the steps of the test in that order
      */
@@ -60,7 +60,7 @@ public final class Passes {
         Mutation edits = new RandomEdits(faults);
         Pass singles = new Singles();
         return new Plan(
-                List.of(new NoFairEnd(), new FewerNodes(), Chunks.postponed(LONG),
+                List.of(new NoRecoveryPhase(), new FewerNodes(), Chunks.postponed(LONG),
                         Chunks.removed(), new MilderFaults(), singles),
                 List.of(singles, new NodeNames(), new GroupByNode()),
                 singles,

@@ -120,14 +120,14 @@ class EngineExperimentTest {
     }
 
     @Test
-    void automaticEventsOfAFairEndAreCountedAndThenScheduled() {
+    void automaticEventsOfARecoveryPhaseAreCountedAndThenScheduled() {
         Schedule settling = schedule(2,
                 "boot n1", "boot n2", "command c1 -> n1 add 12", "partition n1 | n2", "settle 10s");
 
         Execution execution = run(Matching.EQUAL, settling);
         assertEquals(settling.events(), execution.events());
         assertEquals(List.of("deliver c1 -> n1 add 12 #1"),
-                execution.fairEndEvents().stream().map(Event::line).toList());
+                execution.recoveryPhaseEvents().stream().map(Event::line).toList());
         assertEquals(execution, run(Matching.EQUAL, execution.schedule()));
 
         Execution smallest = minimizer(1, 500).run(settling).execution();

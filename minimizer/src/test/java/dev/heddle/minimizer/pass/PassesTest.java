@@ -44,7 +44,7 @@ class PassesTest {
                 steps);
     }
 
-    static final Execution STORY = execution(
+    static final Execution EXPLANATION = execution(
             "boot n1 @n1",
             "boot n2 @n2",
             "boot n3 @n3",
@@ -71,7 +71,7 @@ class PassesTest {
     }
 
     static Set<String> texts(Pass pass) {
-        return all(pass, STORY, null).stream().map(PassesTest::lines).collect(Collectors.toSet());
+        return all(pass, EXPLANATION, null).stream().map(PassesTest::lines).collect(Collectors.toSet());
     }
 
     @Test
@@ -92,9 +92,9 @@ class PassesTest {
 
     @Test
     void singlesTryEveryEventAndEveryFaultWithItsEndInWhateverOrder() {
-        List<Event> events = STORY.events();
+        List<Event> events = EXPLANATION.events();
         for (Rng order : new Rng[] {null, new Rng(1), new Rng(2), new Rng(3), new Rng(4)}) {
-            Set<List<Event>> tried = all(new Singles(), STORY, order).stream()
+            Set<List<Event>> tried = all(new Singles(), EXPLANATION, order).stream()
                     .map(c -> c.schedule().events())
                     .collect(Collectors.toSet());
             for (int i = 0; i < events.size(); i++) {
@@ -107,24 +107,24 @@ class PassesTest {
     @Test
     void sweepSkipsNoEventAfterAnAcceptance() {
         for (int seed = 0; seed < 20; seed++) {
-            Proposals proposals = new Singles().propose(STORY, new Rng(seed));
-            List<Event> current = STORY.events();
+            Proposals proposals = new Singles().propose(EXPLANATION, new Rng(seed));
+            List<Event> current = EXPLANATION.events();
             Set<Event> removed = new HashSet<>();
             int indices = 0;
             for (Candidate c = proposals.next(); c != null; c = proposals.next()) {
                 List<Event> gone = new ArrayList<>(current);
                 gone.removeAll(c.schedule().events());
                 indices += removed.addAll(gone) ? 1 : 0;
-                if (indices >= 4 && gone.size() == 1 && current.size() == STORY.events().size()) {
+                if (indices >= 4 && gone.size() == 1 && current.size() == EXPLANATION.events().size()) {
                     int index = current.indexOf(gone.get(0));
                     current = c.schedule().events();
-                    List<Step> steps = new ArrayList<>(STORY.steps());
+                    List<Step> steps = new ArrayList<>(EXPLANATION.steps());
                     steps.remove(index);
                     proposals.accepted(
-                            new Execution(STORY.nodes(), c.schedule(), STORY.violation(), steps));
+                            new Execution(EXPLANATION.nodes(), c.schedule(), EXPLANATION.violation(), steps));
                 }
             }
-            assertEquals(Set.copyOf(STORY.events()), removed, "seed " + seed);
+            assertEquals(Set.copyOf(EXPLANATION.events()), removed, "seed " + seed);
         }
     }
 
@@ -134,7 +134,7 @@ class PassesTest {
 
     @Test
     void removesANodeWithItsEventsAndRenamesTheLastNode() {
-        Candidate candidate = all(new FewerNodes(), STORY, null).get(6);
+        Candidate candidate = all(new FewerNodes(), EXPLANATION, null).get(6);
         assertEquals(2, candidate.schedule().header().nodes());
         assertEquals("boot n2; boot n1; fire n1 T #1; crash n1; fire n2 T #1; deliver n2 -> n1 A #1; recover n1",
                 lines(candidate));
@@ -166,13 +166,13 @@ class PassesTest {
         assertEquals(
                 "boot n1; boot n2; boot n3; fire n1 T #1; crash n1; fire n2 T #1; deliver n2 -> n1 A #1;"
                         + " deliver n2 -> n3 A #1; recover n1; deliver n3 -> n2 B #1; deliver n2 -> n3 C #1",
-                lines(all(new NodeNames(), STORY, null).get(0)));
+                lines(all(new NodeNames(), EXPLANATION, null).get(0)));
     }
 
     @Test
     void chunksCoverEverything() {
-        List<Candidate> candidates = all(Chunks.removed(), STORY, null);
-        for (Event event : STORY.events()) {
+        List<Candidate> candidates = all(Chunks.removed(), EXPLANATION, null);
+        for (Event event : EXPLANATION.events()) {
             assertTrue(candidates.stream().anyMatch(c -> !c.schedule().events().contains(event)), event.toString());
         }
     }
@@ -185,35 +185,35 @@ class PassesTest {
 
     @Test
     void onlyLongExecutionsArePostponed() {
-        int size = STORY.events().size();
-        assertEquals(List.of(), all(Chunks.postponed(size + 1), STORY, null));
-        List<Candidate> candidates = all(Chunks.postponed(size), STORY, null);
-        assertEquals(all(Chunks.removed(), STORY, null).size(), 2 * candidates.size());
+        int size = EXPLANATION.events().size();
+        assertEquals(List.of(), all(Chunks.postponed(size + 1), EXPLANATION, null));
+        List<Candidate> candidates = all(Chunks.postponed(size), EXPLANATION, null);
+        assertEquals(all(Chunks.removed(), EXPLANATION, null).size(), 2 * candidates.size());
         assertTrue(candidates.stream().allMatch(c -> c.matching() == Matching.IN_TURN));
     }
 
     @Test
-    void fairEndIsRemovedOrReplacedByAHeal() {
+    void recoveryPhaseIsRemovedOrReplacedByAHeal() {
         Execution chosen = execution("boot n1 @n1", "settle 10s");
         Execution settled = new Execution(chosen.nodes(), chosen.schedule(), chosen.violation(), chosen.steps(),
                 List.of(Faults.VOCABULARY.parse("fire n1 T #1")), 3);
         assertEquals(
                 List.of("boot n1; fire n1 T #1", "boot n1; heal all; fire n1 T #1"),
-                all(new NoFairEnd(), settled, null).stream().map(PassesTest::lines).toList());
-        assertEquals(List.of(), all(new NoFairEnd(), STORY, null));
+                all(new NoRecoveryPhase(), settled, null).stream().map(PassesTest::lines).toList());
+        assertEquals(List.of(), all(new NoRecoveryPhase(), EXPLANATION, null));
     }
 
     static Set<String> changed(Mutation mutation) {
         Rng rng = new Rng(1);
         return IntStream.range(0, 10_000)
-                .mapToObj(i -> lines(mutation.mutate(STORY, rng)))
+                .mapToObj(i -> lines(mutation.mutate(EXPLANATION, rng)))
                 .collect(Collectors.toSet());
     }
 
     @Test
     void mutationsOfAnEmptyExecutionAreEmpty() {
         Execution nothing = execution();
-        Mutation detour = Passes.all(Set.of()).apply(STORY).mutation();
+        Mutation detour = Passes.all(Set.of()).apply(EXPLANATION).mutation();
         Rng rng = new Rng(1);
         for (int i = 0; i < 200; i++) {
             assertEquals(List.of(), detour.mutate(nothing, rng).schedule().events());

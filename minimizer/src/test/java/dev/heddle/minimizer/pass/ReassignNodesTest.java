@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Uses {@link PassesTest#STORY}, in which n2 sends A to n3 and n1, n1 answers B, and n2 then sends C. */
+/** Uses {@link PassesTest#EXPLANATION}, in which n2 sends A to n3 and n1, n1 answers B, and n2 then sends C. */
 @Tag("long")
 class ReassignNodesTest {
     private static final String BOOTED = "boot n1; boot n2; boot n3; fire n3 T #1; crash n3; ";

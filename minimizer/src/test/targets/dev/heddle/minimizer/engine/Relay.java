@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
  * Nodes that add up numbers. {@code add 3} makes its receiver send its new sum to the next node as {@code Sum{…}},
  * which adds it and sends nothing. No node may reach the limit.
  *
- * <p>{@code write} and {@code sync} use the node's disk, {@code ask} sends an answer, {@code tell} sends the factor,
+ * <p>{@code write} and {@code sync} use the node's disk, {@code ask} sends a reply, {@code tell} sends the factor,
  * {@code later 3} adds by a timer, and {@code wait} is uncontrolled behavior. {@code publish} notes the sum for the
- * story, and {@code version} the factor.
+ * explanation, and {@code version} the factor.
  */
 public record Relay(List<String> nodes, long limit, int factor, String unit) implements Target {
 

@@ -25,7 +25,7 @@ public final class Outbox implements Effects {
     private final List<Ticketed> answers = new ArrayList<>();
     private boolean timersChanged;
 
-    /** The answer to the request with this ticket. */
+    /** The reply to the request with this ticket. */
     public record Ticketed(long ticket, Answer answer) {}
 
     Outbox() {
@@ -55,7 +55,7 @@ public final class Outbox implements Effects {
         answers.add(new Ticketed(ticket, answer));
     }
 
-    /** Returns the answers in the order in which they were given. */
+    /** Returns the replies in the order in which they were given. */
     List<Ticketed> answers() {
         return answers;
     }

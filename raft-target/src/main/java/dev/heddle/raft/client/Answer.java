@@ -3,7 +3,7 @@ package dev.heddle.raft.client;
 /** The algorithm's answer to a pending read or membership change. A ticket number identifies the request. */
 public sealed interface Answer {
 
-    /** An answer without details. */
+    /** A reply without details. */
     enum Plain implements Answer {
         /** The read may be served now, from the state machine applied up to the commit index (thesis §6.4). */
         READ_NOW,

@@ -23,7 +23,7 @@ public sealed interface ClientReply {
         }
     }
 
-    /** The answer to a {@link ClientRead}. It reflects at least everything that was committed when the read arrived. */
+    /** The reply to a {@link ClientRead}. It reflects at least everything that was committed when the read arrived. */
     record Result(String text) implements ClientReply {
 
         public Result {

@@ -95,7 +95,7 @@ public enum Bug {
      * A reply to an earlier round does not show that the server was still the leader when the read arrived. Seen in
      * etcd#20418.
      */
-    STALE_READ_INDEX_CONTEXT("late answers to an earlier round of heartbeats confirm a read",
+    STALE_READ_INDEX_CONTEXT("late replies to an earlier round of heartbeats confirm a read",
             READS_AND_RETRIES, THREE_SERVERS),
     /** One badly connected server repeatedly deposes the leader. Described by Howard and Abraham in 2020. */
     NO_PREVOTE_LIVELOCK("servers that hear no leader depose one that others hear", PRE_VOTE, CHECK_QUORUM),

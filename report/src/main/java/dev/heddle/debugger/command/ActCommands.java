@@ -133,7 +133,7 @@ final class ActCommands {
         String name = Arguments.some(arguments, "save FILE");
         Path file = path(name);
         if (Files.isDirectory(file)) {
-            throw new DebuggerException("'" + name + "' is a folder; name a file like "
+            throw new DebuggerException("'" + name + "' is a directory; name a file like "
                     + file.resolve("saved.schedule"));
         } else if (Files.exists(file)) {
             throw new DebuggerException("'" + name + "' exists; choose another name");

@@ -2,7 +2,7 @@ package dev.heddle.debugger.command;
 
 /** The kinds of lines, for a screen with colours. */
 public enum Style {
-    /** The answer to a command. */
+    /** The reply to a command. */
     TEXT,
     /** The event of a step. */
     EVENT,

@@ -58,9 +58,9 @@ final class AnnotatedExecution implements StepListener {
     /** The {@linkplain ReadValue#key keys} of the values that the property reads, by the ids in their notes. */
     private final Map<String, String> keys = new HashMap<>();
     private final Map<Event, Creation> origins = new HashMap<>();
-    /** The steps of the commands that have no answer so far, by their operations. */
+    /** The steps of the commands that have no reply so far, by their operations. */
     private final Map<Integer, Integer> unanswered = new TreeMap<>();
-    /** The steps of the deeds so far. A message to an actor that has not started is created long after its send. */
+    /** The steps of the effects so far. A message to an actor that has not started is created long after its send. */
     private final Map<Clause, Integer> actions = new HashMap<>();
     private final BitSet ofServers = new BitSet();
     private final BitSet ofClients = new BitSet();
@@ -217,7 +217,7 @@ final class AnnotatedExecution implements StepListener {
         return notes(step).stream().anyMatch(note -> note.kind() == kind);
     }
 
-    /** Returns the name of a step in the fixed order of tests, or null. */
+    /** Returns the name of a step in the default schedule of tests, or null. */
     StepId id(int step) {
         return ids.get(step);
     }
@@ -243,7 +243,7 @@ final class AnnotatedExecution implements StepListener {
         return origin(event(step)).step();
     }
 
-    /** Returns the actor, thread, node or client of a step, as schedules name it, or an empty text. */
+    /** Returns the actor, thread, node or client of a step, as schedules name it, or an empty string. */
     String owner(int step) {
         Handover handover = EventShape.handover(event(step));
         if (handover != null && step(step).node() != null) {
@@ -310,7 +310,7 @@ final class AnnotatedExecution implements StepListener {
                 && !(event instanceof Boot || event instanceof Preempt || event instanceof Postpone);
     }
 
-    /** Returns the step of the command that a violation is about if it has no answer, and otherwise -1. */
+    /** Returns the step of the command that a violation is about if it has no reply, and otherwise -1. */
     int unanswered(Violation violation) {
         int step = unanswered.getOrDefault(violation.evidence().operation(), -1);
         return step >= 0 && event(step) instanceof Command ? step : -1;

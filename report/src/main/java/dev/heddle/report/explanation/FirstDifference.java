@@ -31,7 +31,7 @@ public record FirstDifference(
         right = Collections.unmodifiableMap(new LinkedHashMap<>(right));
     }
 
-    /** Returns the first step whose deeds differ without the bugs, or null if the two differ in another way first. */
+    /** Returns the first step whose effects differ without the bugs, or null if the two differ in another way first. */
     static FirstDifference between(Sentences wrong, Sentences right, String bugs) {
         List<Integer> own = compared(wrong);
         List<Integer> others = compared(right);
@@ -81,8 +81,8 @@ public record FirstDifference(
     }
 
     private static List<Note> effects(Sentences.Sentence sentence, Set<String> ignored) {
-        return sentence.deeds().stream()
-                .filter(deed -> deed.kind().compareTo(Note.Kind.ACTION) <= 0 && !ignored.contains(deed.about()))
+        return sentence.effects().stream()
+                .filter(effect -> effect.kind().compareTo(Note.Kind.ACTION) <= 0 && !ignored.contains(effect.about()))
                 .toList();
     }
 

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Tells the story of a violation, for scenarios, clusters and tests alike.
+ * Tells the explanation of a violation, for scenarios, clusters and tests alike.
  *
  * <p>It records the execution with notes, looks for the {@linkplain NearestPass nearest passing execution}, chooses the
  * {@linkplain Relevance relevant} steps, and tests the timeouts among them. Each claim about another execution comes
@@ -54,25 +54,25 @@ public final class Narrator {
     }
 
     /**
-     * Explains the violation of a schedule. That takes up to about a hundred replays. If it fails, the story says
-     * so, because a find is worth more than its explanation.
+     * Explains the violation of a schedule. That takes up to about a hundred replays. If it fails, the explanation says
+     * so, because a failure is worth more than its explanation.
      *
      * @param withoutBugs replays the target without its seeded bugs; null if it has none
      */
-    public static Story tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation) {
+    public static Explanation tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation) {
         try {
             AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
             Outcome outcome = replays.run(schedule, execution);
             if (execution.size() == AnnotatedExecution.MAX_STEPS) {
-                return Story.untold(violation, "the execution has over " + Quantity.of(execution.size(), "step"));
+                return Explanation.untold(violation, "the execution has over " + Quantity.of(execution.size(), "step"));
             }
             return outcome instanceof Outcome.Violated end && end.violation().sameShape(violation)
-                    ? new Narrator(replays, schedule, end, execution).story(withoutBugs)
-                    : Story.untold(violation, "the violation does not occur while the steps are recorded");
+                    ? new Narrator(replays, schedule, end, execution).explanation(withoutBugs)
+                    : Explanation.untold(violation, "the violation does not occur while the steps are recorded");
         } catch (CancellationException cutShort) {
-            return Story.untold(violation, Objects.toString(cutShort.getMessage(), "the time for it is up"));
+            return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time for it is up"));
         } catch (RuntimeException | VirtualMachineError failed) {
-            return Story.untold(violation, "explaining has failed with " + failed);
+            return Explanation.untold(violation, "explaining has failed with " + failed);
         }
     }
 
@@ -90,7 +90,7 @@ public final class Narrator {
         return new Reruns(of, schedule.header(), end.violation());
     }
 
-    private Story story(Replays withoutBugs) {
+    private Explanation explanation(Replays withoutBugs) {
         Violation violation = end.violation();
         Reruns variants = reruns(replays);
         Optional<NearestPass.Found> pass = new NearestPass(variants, schedule.events(), failing, violation).find();
@@ -111,15 +111,15 @@ public final class Narrator {
         relevance.addLandmarks(pass.map(found -> texts(found.passing())).orElse(Set.of()));
 
         Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
-        decisiveSetting(relevance.choose(Story.MAX_LINES)).ifPresent(ending::add);
+        decisiveSetting(relevance.choose(Explanation.MAX_LINES)).ifPresent(ending::add);
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
                 .orElse("No passing execution was found near this one"
                         + (variants.isExhausted() ? " (search limit reached)." : ".")));
-        Set<Integer> told = relevance.choose(Story.MAX_LINES - 1 - ending.size());
-        return new Story(violation.headline(),
+        Set<Integer> told = relevance.choose(Explanation.MAX_LINES - 1 - ending.size());
+        return new Explanation(violation.headline(),
                 tellable(failing).mapToObj(step -> failing.line(step, told.contains(step))).toList(),
                 pass.map(found -> counterparts(found.passing(), told)).orElse(List.of()),
-                new Story.Conclusion(ending, pass.isPresent(), difference));
+                new Explanation.Conclusion(ending, pass.isPresent(), difference));
     }
 
     /** Returns the stacks of the threads of a deadlock. The violation itself names only their innermost frames. */
@@ -137,12 +137,12 @@ public final class Narrator {
         return tellable(sentences).mapToObj(step -> sentences.of(step).text()).collect(Collectors.toSet());
     }
 
-    /** Returns the steps of a passing execution that the story tells too, and the first that only it has. */
-    private List<Story.Line> counterparts(Sentences passing, Set<Integer> told) {
+    /** Returns the steps of a passing execution that the explanation tells too, and the first that only it has. */
+    private List<Explanation.Line> counterparts(Sentences passing, Set<Integer> told) {
         Set<Event> events = told.stream().map(execution::event).collect(Collectors.toCollection(HashSet::new));
         Set<String> known = texts(failing);
         IntStream novel = tellable(passing).filter(step -> passing.of(step).weight() == Sentences.OWN
-                && !known.contains(passing.of(step).text())).limit(Story.MAX_LINES / 2);
+                && !known.contains(passing.of(step).text())).limit(Explanation.MAX_LINES / 2);
         return IntStream.concat(tellable(passing).filter(step -> events.remove(passing.execution().event(step))), novel)
                 .distinct().sorted().mapToObj(step -> passing.line(step, true)).toList();
     }

@@ -215,7 +215,7 @@ final class NearestPass {
                 .anyMatch(step -> !failing.of(step).place().isEmpty());
     }
 
-    /** Lets a step of a test wait. That may rescue a test which fails in the fixed order. */
+    /** Lets a step of a test wait. That may rescue a test which fails in the default schedule. */
     private Found postponed(int step) {
         IntFunction<List<Event>> by =
                 micros -> replacing(0, new At(0, new Postpone(execution.id(step), micros)), events.get(0));
@@ -233,7 +233,7 @@ final class NearestPass {
         return reruns.pass(by.apply(middle)) ? closest(by, failingMicros, middle) : closest(by, middle, passingMicros);
     }
 
-    /** @param near a failing execution that may be closer to the passing one than the story's is */
+    /** @param near a failing execution that may be closer to the passing one than the explanation's is */
     private Found swapped(Sentences near, Sentences passing) {
         Swap swap = Swap.between(near, passing, near.execution().end(violation));
         int late = swap == null ? -1 : execution.indexOf(near.execution().event(swap.late()));

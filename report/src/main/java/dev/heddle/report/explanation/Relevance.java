@@ -31,10 +31,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the steps that a story tells, by a weighted dynamic slice (Korel and Laski, 1988).
+ * Chooses the steps that an explanation tells, by a weighted dynamic slice (Korel and Laski, 1988).
  *
- * <p>Some steps are relevant by themselves: the violation, the steps that decide it, the path of a command without an
- * answer, and whatever the passing execution does not have. Each step passes a share of its relevance back to the
+ * <p>Some steps are relevant by themselves: the violation, the steps that decide it, the path of a command without a
+ * reply, and whatever the passing execution does not have. Each step passes a share of its relevance back to the
  * steps that it depends on.
  */
 final class Relevance {
@@ -133,9 +133,9 @@ final class Relevance {
             raise(step, step >= preempted && !sentence.place().isEmpty() ? OF_PREDECESSOR : 0);
             raise(step, execution.has(step, Kind.FAILED_CALL) ? 2 : 0);
             raise(step, novel && sentence.weight() == Sentences.OWN ? NOVEL : 0);
-            for (Note deed : sentence.deeds()) {
-                raise(step, deed.kind() == Kind.LOSS ? novel ? 1 : NOVEL : 0);
-                raise(step, novel && deed.kind().compareTo(Kind.EVENT) <= 0 ? OF_PREDECESSOR : 0);
+            for (Note effect : sentence.effects()) {
+                raise(step, effect.kind() == Kind.LOSS ? novel ? 1 : NOVEL : 0);
+                raise(step, novel && effect.kind().compareTo(Kind.EVENT) <= 0 ? OF_PREDECESSOR : 0);
             }
         }
     }
@@ -148,7 +148,7 @@ final class Relevance {
         Set<String> changed = new HashSet<>();
         for (int step = relevance.length - 1; step >= 0; step--) {
             String node = Event.nodeOf(execution.owner(step));
-            for (Note change : sentences.of(step).deeds().stream().filter(deed -> deed.kind() == Kind.CHANGE)
+            for (Note change : sentences.of(step).effects().stream().filter(effect -> effect.kind() == Kind.CHANGE)
                     .toList()) {
                 boolean last = changed.add(node + change.about());
                 boolean guilty = violation.nodes().contains(node);
@@ -168,16 +168,16 @@ final class Relevance {
     /** Adds the steps that handle a subject of a violation, such as a record that was never published. */
     void addMentions(Evidence evidence) {
         for (int step = 0; step < relevance.length; step++) {
-            boolean stores = sentences.of(step).deeds().stream().filter(deed -> deed.kind() == Kind.WRITE)
-                    .flatMap(deed -> deed.clause().subjects().stream())
+            boolean stores = sentences.of(step).effects().stream().filter(effect -> effect.kind() == Kind.WRITE)
+                    .flatMap(effect -> effect.clause().subjects().stream())
                     .anyMatch(key -> key.length() >= MIN_KEY_LENGTH && evidence.mentions(key));
             raise(step, stores ? NOVEL : 0);
         }
         subjects(evidence).forEach(names -> {
             for (int step = 0; step < relevance.length; step++) {
                 raise(step, sentences.of(step).weight() > 0 && sentences.values(step).anyMatch(names) ? NOVEL : 0);
-                for (Note deed : sentences.of(step).deeds()) {
-                    raise(step, deed.kind().compareTo(Kind.EVENT) <= 0 && shows(deed.clause(), names) ? IMPORTANT : 0);
+                for (Note effect : sentences.of(step).effects()) {
+                    raise(step, effect.kind().compareTo(Kind.EVENT) <= 0 && shows(effect.clause(), names) ? IMPORTANT : 0);
                 }
             }
         });
@@ -207,7 +207,7 @@ final class Relevance {
     }
 
     private static Stream<Clause> events(Sentences.Sentence sentence) {
-        return sentence.deeds().stream().filter(deed -> deed.kind() == Kind.EVENT).map(Note::clause);
+        return sentence.effects().stream().filter(effect -> effect.kind() == Kind.EVENT).map(Note::clause);
     }
 
     /** Adds a node's last write to a database before each crash or failed call, which shows how far it had come. */
@@ -229,7 +229,7 @@ final class Relevance {
         for (int step = 0; step < relevance.length; step++) {
             Sentences.Sentence sentence = sentences.of(step);
             raise(step, !sentence.place().isEmpty() && stashing.remove(sentence.actor()) ? NOVEL : 0);
-            if (sentence.deeds().stream().anyMatch(deed -> deed.clause().is(Clause.Type.STASH))) {
+            if (sentence.effects().stream().anyMatch(effect -> effect.clause().is(Clause.Type.STASH))) {
                 stashing.add(sentence.actor());
             }
         }
@@ -301,7 +301,7 @@ final class Relevance {
 
     private boolean isRoutine(int step) {
         return !execution.step(step).chosen()
-                && (sentences.of(step).place().isEmpty() || sentences.of(step).deeds().isEmpty());
+                && (sentences.of(step).place().isEmpty() || sentences.of(step).effects().isEmpty());
     }
 
     private String shape(int step) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 
-/** Runs variants of a failing schedule. Its budget counts steps, so that a story does not depend on the machine. */
+/** Runs variants of a failing schedule. Its budget counts steps, so that an explanation does not depend on the machine. */
 final class Reruns {
     private static final long MAX_STEPS = 100_000;
     /** The number of variants that are tried even if one of them has more steps than the budget. */
@@ -45,7 +45,7 @@ final class Reruns {
     }
 
     /**
-     * @param setting the path of a setting that is prolonged, or an empty text
+     * @param setting the path of a setting that is prolonged, or an empty string
      * @param nanos the time by which that may defer the violation
      */
     boolean pass(List<Event> events, String setting, long nanos) {

@@ -58,7 +58,7 @@ public final class Sentences {
     private static final Set<TimerKind> ROUTINE_TIMERS = EnumSet.of(
             TimerKind.WAKE_UP, TimerKind.MAIN, TimerKind.TCP_BYTES, TimerKind.TCP_RETRANSMISSION, TimerKind.DNS);
     private static final int POLLING_VISITS = 200;
-    private static final int MAX_DEEDS = 4;
+    private static final int MAX_EFFECTS = 4;
     private static final int MAX_RECEIVED_LENGTH = 300;
     private static final int MAX_SENT_LENGTH = 60;
     /** Matches the package and the outer classes in the name of a class. */
@@ -70,7 +70,7 @@ public final class Sentences {
             Pattern.compile("/(tcp-\\d|IO-TCP|Materializers/|StreamSupervisor-|kafka-\\S*thread|\\S*io\\.pinned).*");
 
     private final AnnotatedExecution execution;
-    private final Deeds deeds;
+    private final StepEffects effects;
     private final List<Sentence> all = new ArrayList<>();
     /** The number of steps at each place. A rare place says more about a step than a frequent one. */
     private final Map<String, Long> visits;
@@ -83,13 +83,13 @@ public final class Sentences {
      * A step in words.
      *
      * @param opening the occasion of the step, with its subject
-     * @param deeds all that the step does, even if the text has no room for it
+     * @param effects all that the step does, even if the text has no room for it
      */
-    record Sentence(String actor, String opening, String text, String place, double weight, List<Note> deeds) {}
+    record Sentence(String actor, String opening, String text, String place, double weight, List<Note> effects) {}
 
     Sentences(AnnotatedExecution execution, Violation violation) {
         this.execution = execution;
-        deeds = new Deeds(execution, violation);
+        effects = new StepEffects(execution, violation);
         visits = IntStream.range(0, execution.size()).boxed().flatMap(this::places)
                 .collect(Collectors.groupingBy(place -> place, Collectors.counting()));
         IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
@@ -109,7 +109,7 @@ public final class Sentences {
         Stream<String> ofOccasion = !namesOccasion.get(step) ? Stream.empty()
                 : event instanceof Command command ? Stream.of(command.text()) : values(EventShape.handover(event));
         return Stream.of(Stream.of(of(step).actor), ofOccasion,
-                kept(of(step).deeds).stream().flatMap(deed -> deed.clause().values().stream()))
+                kept(of(step).effects).stream().flatMap(effect -> effect.clause().values().stream()))
                 .flatMap(Function.identity()).map(Sentences::plain);
     }
 
@@ -123,20 +123,20 @@ public final class Sentences {
         return handover instanceof Run run && execution.origin(run).external() ? Stream.of(run.task()) : Stream.empty();
     }
 
-    Story.Line line(int step, boolean told) {
+    Explanation.Line line(int step, boolean told) {
         long nanos = execution.step(step).nanos();
         String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
-        return new Story.Line(step + 1, time, of(step).actor, of(step).text, of(step).place, told);
+        return new Explanation.Line(step + 1, time, of(step).actor, of(step).text, of(step).place, told);
     }
 
     private Sentence describe(int step) {
         Event event = execution.event(step);
-        List<Note> done = deeds.of(step);
+        List<Note> done = effects.of(step);
         String rarest = rarestPlace(step);
         Handover handover = event instanceof Arrive arrive && !done.isEmpty() ? arrive.handover()
                 : event instanceof Handover own ? own : null;
         // The reader knows the node whose view or connection has changed, but not the library's actor that did it.
-        boolean ofNode = handover != null && !deeds.isOwn(handover) && (isMachinery(handover)
+        boolean ofNode = handover != null && !effects.isOwn(handover) && (isMachinery(handover)
                 || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.origin(handover).protocol())
                 || handover != null && execution.isOfServer(step);
         String actor = ofNode && !execution.owner(step).startsWith(TestProgram.NODE + "/")
@@ -167,7 +167,7 @@ public final class Sentences {
         return execution.notes(step).stream().map(Note::place).filter(place -> !place.isEmpty()).distinct();
     }
 
-    /** Returns the rarest line in the file that has most of a step's rare lines, or an empty text. */
+    /** Returns the rarest line in the file that has most of a step's rare lines, or an empty string. */
     private String rarestPlace(int step) {
         Map<String, Double> rarity = places(step).collect(Collectors.toMap(
                 Sentences::file, place -> 1.0 / (visits.get(place) * visits.get(place)), Double::sum));
@@ -180,34 +180,34 @@ public final class Sentences {
                 || handover instanceof Deliver deliver && deliver.message().from().contains("/tcp-");
     }
 
-    /** Takes over the deeds of the node's last change of the same value, if that was a moment ago. */
+    /** Takes over the effects of the node's last change of the same value, if that was a moment ago. */
     private void continueBurst(int step, String node, List<Note> done) {
         Integer last = bursts.put(List.of(node, done.get(0).about()), step);
-        if (last != null && of(last).deeds.size() < MAX_DEEDS
+        if (last != null && of(last).effects.size() < MAX_EFFECTS
                 && execution.step(step).nanos() - execution.step(last).nanos() < BURST_NANOS) {
-            done.addAll(0, all.set(last, new Sentence(node, "", "", "", SILENT, List.of())).deeds);
+            done.addAll(0, all.set(last, new Sentence(node, "", "", "", SILENT, List.of())).effects);
         }
     }
 
     private double weight(int step, List<Note> done, boolean runsApplication) {
         Event event = execution.event(step);
         AnnotatedExecution.Creation origin = execution.origin(event);
-        boolean own = EventShape.handover(event) != null && deeds.isOwn(EventShape.handover(event));
+        boolean own = EventShape.handover(event) != null && effects.isOwn(EventShape.handover(event));
         if (event instanceof Deliver && execution.has(step, Kind.FAILED_CALL)) {
             return OWN;
         } else if (!(event instanceof Deliver) && execution.callsService(step) && !execution.isIntervention(step)
-                && done.stream().allMatch(deed -> deed.kind() == Kind.WAIT || deed.kind() == Kind.CREATION)) {
+                && done.stream().allMatch(effect -> effect.kind() == Kind.WAIT || effect.kind() == Kind.CREATION)) {
             return SILENT;
         } else if (onlyCarriesSql(step, done)) {
             return FAINT;
         } else if (execution.isIntervention(step)
-                || done.stream().anyMatch(deed -> deed.kind().compareTo(Kind.LOG) < 0)) {
+                || done.stream().anyMatch(effect -> effect.kind().compareTo(Kind.LOG) < 0)) {
             boolean onlyWarns = event instanceof Handover && !own && done.stream().allMatch(Sentences::isLog);
             return event instanceof Boot || onlyWarns ? MINOR : OWN;
         } else if (execution.isOfServer(step) || onlyPolls(step, done)) {
             return SILENT;
         } else if (done.isEmpty() && TestProgram.isTestThread(execution.owner(step)) && execution.task(step) < 0
-                && origin.delayNanos() < Deeds.MOMENT_NANOS) {
+                && origin.delayNanos() < StepEffects.MOMENT_NANOS) {
             return runsApplication ? FAINT : SILENT;
         } else if (event instanceof Deliver) {
             boolean unusual = origin.protocol() && !execution.isRoutine(event);
@@ -227,35 +227,35 @@ public final class Sentences {
     /** Returns true if a step only sends or delivers a statement or its result. The step that runs it says more. */
     private boolean onlyCarriesSql(int step, List<Note> done) {
         return execution.event(step) instanceof Run run && !execution.has(step, Kind.FAILED_CALL)
-                && done.stream().allMatch(deed -> deed.clause().is(Type.SQL_REQUEST))
+                && done.stream().allMatch(effect -> effect.clause().is(Type.SQL_REQUEST))
                 && (!done.isEmpty() || run.kind() == TaskKind.SQL || run.kind() == TaskKind.SQL_RESULT);
     }
 
     /** Returns true if a step only goes on waiting in a loop that runs all the time. */
     private boolean onlyPolls(int step, List<Note> done) {
-        return execution.has(step, Kind.WAIT) && done.stream().allMatch(deed -> deed.kind() == Kind.WAIT)
+        return execution.has(step, Kind.WAIT) && done.stream().allMatch(effect -> effect.kind() == Kind.WAIT)
                 && visits.getOrDefault(rarestPlace(step), 0L) > POLLING_VISITS;
     }
 
-    /** Returns the deeds that fit into a sentence: the most important kinds, and of these the last. */
+    /** Returns the effects that fit into a sentence: the most important kinds, and of these the last. */
     static List<Note> kept(List<Note> done) {
         List<Note> kept = new ArrayList<>();
         Set<Clause> seen = new HashSet<>();
         // Of the log, one warning or else one line is enough.
         Note logged = done.stream().filter(Sentences::isLog).min(Comparator.comparing(Note::kind)).orElse(null);
-        for (Note deed : done) {
-            boolean mayRepeat = deed.kind() == Kind.CHANGE || SENDS.contains(deed.clause().type());
-            if (isLog(deed) && deed != logged || !seen.add(deed.clause()) && !mayRepeat) {
+        for (Note effect : done) {
+            boolean mayRepeat = effect.kind() == Kind.CHANGE || SENDS.contains(effect.clause().type());
+            if (isLog(effect) && effect != logged || !seen.add(effect.clause()) && !mayRepeat) {
                 continue;
             }
             Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
-            Clause merged = last == null ? null : last.clause().mergedWith(deed.clause());
+            Clause merged = last == null ? null : last.clause().mergedWith(effect.clause());
             if (merged != null && last.clause().words().length() < 2 * MAX_SENT_LENGTH) {
                 kept.set(kept.size() - 1, new Note(last.kind(), merged, "", last.site()));
             } else {
-                kept.add(deed);
+                kept.add(effect);
             }
-            if (kept.size() > MAX_DEEDS) {
+            if (kept.size() > MAX_EFFECTS) {
                 kept.remove(Collections.max(kept, Comparator.comparing(Note::kind)));
             }
         }
@@ -266,22 +266,22 @@ public final class Sentences {
         return place.substring(0, place.indexOf(':') + 1);
     }
 
-    private static boolean isLog(Note deed) {
-        return deed.clause().is(Type.LOG);
+    private static boolean isLog(Note effect) {
+        return effect.clause().is(Type.LOG);
     }
 
-    /** Returns the line of a deed if the sentence does not show it. A send in another file is probably in a helper. */
-    private static String location(Note deed, String place) {
+    /** Returns the line of an effect if the sentence does not show it. A send in another file is probably in a helper. */
+    private static String location(Note effect, String place) {
         String file = file(place);
-        boolean mayBeInHelper = SENDS.contains(deed.clause().type()) || deed.clause().is(Type.SET_TIMER);
-        return deed.place().isEmpty() || deed.place().equals(place) || !deed.place().startsWith(file) && mayBeInHelper
+        boolean mayBeInHelper = SENDS.contains(effect.clause().type()) || effect.clause().is(Type.SET_TIMER);
+        return effect.place().isEmpty() || effect.place().equals(place) || !effect.place().startsWith(file) && mayBeInHelper
                 ? ""
-                : " (" + deed.place().replace(file, file.isEmpty() ? "" : "line ") + ")";
+                : " (" + effect.place().replace(file, file.isEmpty() ? "" : "line ") + ")";
     }
 
-    /** Returns the words for a deed that follows another clause. */
-    static String words(Note deed) {
-        return (deed.clause().is(Type.CONSEQUENCE) ? "so " : "") + deed.clause().words();
+    /** Returns the words for an effect that follows another clause. */
+    static String words(Note effect) {
+        return (effect.clause().is(Type.CONSEQUENCE) ? "so " : "") + effect.clause().words();
     }
 
     private static String join(String actor, String opening, List<Note> kept, String place) {
@@ -291,12 +291,12 @@ public final class Sentences {
         StringBuilder text = new StringBuilder(opening);
         boolean actorIsNamed = opening.startsWith(actor + " ");
         for (int i = 0; i < kept.size(); i++) {
-            Note deed = kept.get(i);
-            boolean consequence = deed.clause().is(Type.CONSEQUENCE);
+            Note effect = kept.get(i);
+            boolean consequence = effect.clause().is(Type.CONSEQUENCE);
             boolean first = text.isEmpty();
             text.append(first ? "" : i < kept.size() - 1 || consequence ? ", " : ", and ")
                     .append(consequence || actorIsNamed ? "" : actor + " ")
-                    .append(first ? deed.clause().words() : words(deed)).append(location(deed, place));
+                    .append(first ? effect.clause().words() : words(effect)).append(location(effect, place));
             actorIsNamed = !consequence;
         }
         return text.toString();
@@ -315,7 +315,7 @@ public final class Sentences {
                 : event.words(Excerpt::ofValue);
     }
 
-    /** Returns the words for the reason why an actor runs, or an empty text if its deeds say enough. */
+    /** Returns the words for the reason why an actor runs, or an empty string if its effects say enough. */
     private String occasion(Handover handover, String actor) {
         AnnotatedExecution.Creation origin = execution.origin(handover);
         if (handover instanceof Deliver deliver) {
@@ -333,7 +333,7 @@ public final class Sentences {
             return switch (fire.kind()) {
                 case MAIN, TIME_LIMIT -> "";
                 case WAKE_UP ->
-                    origin.delayNanos() < Deeds.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
+                    origin.delayNanos() < StepEffects.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
                             ? "" : actor + " has waited for " + delay
                                     + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
                 case ASK_TIMEOUT -> "an ask of " + actor + " times out after " + delay;
@@ -354,7 +354,7 @@ public final class Sentences {
         };
     }
 
-    /** Returns the deed that begins an exchange with a journal, a database or a service. */
+    /** Returns the effect that begins an exchange with a journal, a database or a service. */
     static Clause exchangeBegins(Run run) {
         String label = Excerpt.ofValue(run.task());
         if (run.owner().endsWith(JOURNAL)) {
@@ -375,7 +375,7 @@ public final class Sentences {
                 : '"' + label + "\" arrives";
     }
 
-    /** Returns the name that stories have for an actor or thread of a schedule. */
+    /** Returns the name that explanations have for an actor or thread of a schedule. */
     public static String name(String owner) {
         return TestProgram.isTestThread(owner) ? "the test" : MACHINERY.matcher(owner).replaceFirst("")
                 .replaceFirst("^" + TestProgram.NODE + "/user$", "the guardian")
@@ -397,7 +397,7 @@ public final class Sentences {
         return rounded >= 1_000_000_000 ? Form.seconds(rounded) : Form.seconds(rounded * 1000).replace("s", "ms");
     }
 
-    /** Returns a text in one line, without packages, and with the names of nodes for their addresses. */
+    /** Returns a string in one line, without packages, and with the names of nodes for their addresses. */
     static String plain(String text) {
         return ADDRESS.matcher(QUALIFIER.matcher(text).replaceAll("")).replaceAll("$1")
                 .replaceAll("UniqueAddress\\(([^,]+),-?\\d+\\)", "$1").replaceAll("\\s+", " ");

@@ -73,9 +73,9 @@ record Swap(int early, int late) {
 
     /** Returns the actors that a step runs or sends to, and the shared variables and files that it uses. */
     private static Set<String> touched(Sentences sentences, int step) {
-        return Stream.concat(Stream.of(sentences.of(step).actor()), sentences.of(step).deeds().stream()
-                .filter(deed -> List.of(Kind.ACTION, Kind.READ, Kind.WRITE).contains(deed.kind()))
-                .map(deed -> deed.about().replaceFirst("#\\d+$", "")))
+        return Stream.concat(Stream.of(sentences.of(step).actor()), sentences.of(step).effects().stream()
+                .filter(effect -> List.of(Kind.ACTION, Kind.READ, Kind.WRITE).contains(effect.kind()))
+                .map(effect -> effect.about().replaceFirst("#\\d+$", "")))
                 .filter(name -> !name.isEmpty()).collect(Collectors.toSet());
     }
 }

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
  * <p>The output is ASCII without {@code <}, so that it can be embedded in an HTML page. The input never names a class:
  * only the declared types of a record's components are instantiated.
  *
- * @param folder the folder that paths are relative to, or null to keep paths as they are
+ * @param directory the directory that paths are relative to, or null to keep paths as they are
  */
-public record JsonMapper(Path folder) {
+public record JsonMapper(Path directory) {
     /** The mapper that keeps paths as they are. */
     public static final JsonMapper DEFAULT = new JsonMapper(null);
 
@@ -70,7 +70,7 @@ public record JsonMapper(Path folder) {
         } else if (value instanceof Collection<?> elements) {
             return elements.stream().map(this::toTree).toList();
         } else if (value instanceof Path path) {
-            Path shown = folder == null ? path : folder.toAbsolutePath().relativize(path.toAbsolutePath());
+            Path shown = directory == null ? path : directory.toAbsolutePath().relativize(path.toAbsolutePath());
             return shown.toString().replace(File.separatorChar, '/');
         }
         return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
@@ -156,7 +156,7 @@ public record JsonMapper(Path folder) {
             case "long", "Long" -> Long.valueOf(value.toString());
             case "double", "Double" -> Double.valueOf(value.toString());
             case "boolean" -> (Boolean) value;
-            case "Path" -> folder == null ? Path.of((String) value) : folder.resolve((String) value);
+            case "Path" -> directory == null ? Path.of((String) value) : directory.resolve((String) value);
             default -> type.cast(value);
         };
     }

@@ -6,12 +6,12 @@ import java.util.stream.Collectors;
 public final class Markdown {
     private Markdown() {}
 
-    /** Returns a code block. It is indented, because a text could close a fence. A blank line must precede it. */
+    /** Returns a code block. It is indented, because a string could close a fence. A blank line must precede it. */
     public static String block(String text) {
         return text.lines().map(line -> "    " + line + "\n").collect(Collectors.joining());
     }
 
-    /** Returns a text on one line, without code spans, HTML, links, images or the borders of a table. */
+    /** Returns a string on one line, without code spans, HTML, links, images or the borders of a table. */
     public static String inline(String text) {
         return text.replaceAll("\\R", " ").replaceAll("[\\\\`|]|(?<=])\\(", "\\\\$0").replace("<", "&lt;");
     }

@@ -57,14 +57,14 @@ public record TestReport(String name, List<Case> cases) {
     }
 
     /** Writes {@code TEST-<name>.xml} and {@code <name>.md}. */
-    public void write(Path folder) throws IOException {
-        writeXml(folder);
-        WholeFile.write(folder.resolve(markdownFile(name)), markdown());
+    public void write(Path directory) throws IOException {
+        writeXml(directory);
+        WholeFile.write(directory.resolve(markdownFile(name)), markdown());
     }
 
     /** Writes {@code TEST-<name>.xml}, in the format of Surefire's reports. */
-    public void writeXml(Path folder) throws IOException {
-        WholeFile.write(Files.createDirectories(folder).resolve(xmlFile(name)), xml());
+    public void writeXml(Path directory) throws IOException {
+        WholeFile.write(Files.createDirectories(directory).resolve(xmlFile(name)), xml());
     }
 
     public String xml() {

@@ -52,7 +52,7 @@ final class Document {
         return link == null ? html : "<a href=\"" + escaped(link) + "\">" + html + "</a>";
     }
 
-    /** Escapes a text for HTML, between tags and in attributes. */
+    /** Escapes a string for HTML, between tags and in attributes. */
     static String escaped(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;")
                 .replace("'", "&#39;");

@@ -2,9 +2,9 @@ package dev.heddle.report.page;
 
 import dev.heddle.report.JsonEvents;
 import dev.heddle.report.SpaceTime;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.FirstDifference;
 import dev.heddle.report.explanation.Sentences;
-import dev.heddle.report.explanation.Story;
 import dev.heddle.report.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -17,31 +17,31 @@ import java.util.stream.Stream;
  * One execution on a report page.
  *
  * @param name its display name, such as {@code minimized}
- * @param sources the lines of the files that the story names, as far as they were found
+ * @param sources the lines of the files that the explanation names, as far as they were found
  */
 public record RecordedExecution(
-        String name, SpaceTime diagram, Story story, SortedMap<String, List<String>> sources) {
+        String name, SpaceTime diagram, Explanation explanation, SortedMap<String, List<String>> sources) {
     /** @param source returns the lines of a file such as {@code Cart.java}, or none */
     public static RecordedExecution of(
-            String name, SpaceTime diagram, Story story, Function<String, List<String>> source) {
+            String name, SpaceTime diagram, Explanation explanation, Function<String, List<String>> source) {
         SortedMap<String, List<String>> sources = new TreeMap<>();
-        Stream.concat(story.failing().stream(), story.passing().stream()).map(line -> line.place().split(":")[0])
+        Stream.concat(explanation.failing().stream(), explanation.passing().stream()).map(line -> line.place().split(":")[0])
                 .filter(file -> !file.isEmpty()).forEach(file -> sources.computeIfAbsent(file, source));
-        return new RecordedExecution(name, diagram, story, sources);
+        return new RecordedExecution(name, diagram, explanation, sources);
     }
 
     Json json() {
         return new Json()
                 .put("name", name)
-                .put("difference", story.difference() == null ? null : json(story.difference()))
-                .put("story", new Json().put("failing", story.failing()).put("passing", story.passing())
-                        .put("ending", story.ending()))
+                .put("difference", explanation.difference() == null ? null : json(explanation.difference()))
+                .put("explanation", new Json().put("failing", explanation.failing()).put("passing", explanation.passing())
+                        .put("ending", explanation.ending()))
                 .put("sources", sources)
                 .put("actors", actors())
                 .put("execution", JsonEvents.object(diagram));
     }
 
-    /** Maps each sender and receiver to the name that the story has for it. */
+    /** Maps each sender and receiver to the name that the explanation has for it. */
     private Map<String, String> actors() {
         Map<String, String> names = new TreeMap<>();
         diagram.messages().stream().map(message -> SpaceTime.envelope(message.delivery()))

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
  *
  * @param executions the executions to choose from; the first is shown
  * @param replay the command that replays the violation
- * @param campaign the campaign's page relative to this one, or null
+ * @param search the search's page relative to this one, or null
  */
-public record ReportPage(List<RecordedExecution> executions, String replay, String campaign) {
+public record ReportPage(List<RecordedExecution> executions, String replay, String search) {
     private static final List<String> SCRIPTS =
-            List.of("model.js", "diagram.js", "inspector.js", "timeline.js", "story.js", "page.js");
+            List.of("model.js", "diagram.js", "inspector.js", "timeline.js", "explanation.js", "page.js");
 
     public ReportPage {
         executions = List.copyOf(executions);
@@ -35,7 +35,7 @@ public record ReportPage(List<RecordedExecution> executions, String replay, Stri
                 .collect(Collectors.joining("", "(() => {\n\"use strict\";\n", "})();\n"));
         Json data = new Json()
                 .put("replay", replay)
-                .put("campaign", campaign)
+                .put("search", search)
                 .put("faultVerbs", Faults.ALL.stream().flatMap(kind -> kind.verbs().stream()).map(Verb::word).toList())
                 .put("executions", executions.stream().map(RecordedExecution::json).toList());
         return Document.filled("page.html", Map.of(

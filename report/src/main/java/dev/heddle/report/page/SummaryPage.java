@@ -16,7 +16,7 @@ public record SummaryPage(Heading heading, List<Result> results, List<Section> s
      * The result of one test, or one failure of a scenario.
      *
      * @param link its report relative to this page, or null
-     * @param message the words after its name, such as {@code fails in 8 of 30 orders}
+     * @param message the words after its name, such as {@code fails in 8 of 30 schedules}
      * @param cause one line that stands for the details until they are unfolded
      */
     public record Result(String outcome, String name, String link, String message, String cause, List<String> details) {

@@ -1,2 +1,2 @@
-/** Report pages: self-contained HTML files about an execution or a campaign. */
+/** Report pages: self-contained HTML files about an execution or a search. */
 package dev.heddle.report.page;

@@ -20,8 +20,8 @@ class Execution {
   constructor(raw) {
     this.name = raw.name;
     this.difference = raw.difference;
-    this.story = raw.story;
-    this.told = raw.story.failing.filter(line => line.told);
+    this.explanation = raw.explanation;
+    this.told = raw.explanation.failing.filter(line => line.told);
     this.sources = new Map(Object.entries(raw.sources));
     this.actors = new Map(Object.entries(raw.actors));
     this.run = raw.execution;
@@ -47,14 +47,14 @@ class Execution {
     this.fields = new Map(this.lanes.map(lane => [lane.name, new Map()]));
     this.repeats = new Map();
     this.steps.forEach(step => this.#index(step));
-    this.story.failing.filter(line => line.step <= this.count).forEach(line => { this.step(line.step).line = line; });
+    this.explanation.failing.filter(line => line.step <= this.count).forEach(line => { this.step(line.step).line = line; });
     this.steps.forEach(step => this.#describe(step));
     /** The vertical lines of the diagram: the lanes, followed by the actors that have a line of their own. */
     this.columns = [...this.lanes, ...this.#mainActors().map(name => ({name, actor: true}))];
     if (this.test !== null) { this.columns[this.lanes.length - 1] = {name: "others"}; }
   }
 
-  /** Gives a step its actor and the story's words. */
+  /** Gives a step its actor and the explanation's words. */
   #describe(step) {
     const delivery = this.delivery(step);
     step.actor = step.line?.actor ?? this.actors.get(delivery?.to);

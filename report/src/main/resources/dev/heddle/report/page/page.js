@@ -8,7 +8,7 @@ const page = {
   execution: null,
   diagram: null,
   inspector: null,
-  story: null,
+  explanation: null,
   timeline: null,
   step: 1,
   message: null,
@@ -20,7 +20,7 @@ const page = {
     this.inspector = new Inspector(execution, this);
     $("slider").max = execution.count;
     headline(execution);
-    this.story = new StoryView(execution, this);
+    this.explanation = new ExplanationView(execution, this);
     this.timeline = incident(execution);
     $("scroll").scrollTop = 0;
     this.select(from || execution.cause);
@@ -34,7 +34,7 @@ const page = {
     this.highlight(this.step, message);
     this.inspector.show(this.step, message);
     this.diagram.reveal(this.step);
-    this.story.show(this.step);
+    this.explanation.show(this.step);
     this.timeline?.show(this.step);
     $("slider").value = this.step;
     const words = clipped(this.execution.step(this.step).words, 200);
@@ -220,9 +220,9 @@ addEventListener("resize", () => page.timeline?.draw());
 addEventListener("beforeprint", () => { page.diagram.printing = true; page.diagram.measure(); });
 addEventListener("afterprint", () => { page.diagram.printing = false; page.diagram.measure(); });
 
-if (data.campaign !== null) {
-  $("campaign").href = data.campaign;
-  $("campaign").hidden = false;
+if (data.search !== null) {
+  $("search").href = data.search;
+  $("search").hidden = false;
 }
 $("replay").textContent = data.replay;
 $("copy").addEventListener("click", () => {

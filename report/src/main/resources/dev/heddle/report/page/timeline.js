@@ -7,7 +7,7 @@ const LABEL_GAP_PIXELS = 3;
 
 function secondsOf(step) { return parseFloat(step.time); }
 
-/** Returns the elements of a text such as "[a, b]". */
+/** Returns the elements of a string such as "[a, b]". */
 function elementsOf(list) {
   return list === null || list === "[]" ? [] : list.slice(1, -1).split(", ");
 }
@@ -155,7 +155,7 @@ class Timeline {
     this.#arrange(captions, track);
   }
 
-  /** Marks the steps of the story by their numbers, and faults and warnings by a sign. */
+  /** Marks the steps of the explanation by their numbers, and faults and warnings by a sign. */
   #marks(steps, track) {
     const strip = html("div", "strip", null, track);
     const taken = new Set();

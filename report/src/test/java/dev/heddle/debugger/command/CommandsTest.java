@@ -136,7 +136,7 @@ class CommandsTest {
             until crash n7   | there is no node 'n7' (known: n1, n2, n3)
             break n1         | 'n1' is a node; write one of its fields (n1.FIELD), or an event (crash n1)
             back Cuont       | no step before this one matches 'Cuont'; still after step 4; there is no message
-            save /dev/null/x | cannot write '/dev/null/x' ('/dev/null' is not a folder); choose another name
+            save /dev/null/x | cannot write '/dev/null/x' ('/dev/null' is not a directory); choose another name
             save             | missing argument; write save FILE
             delete 3         | there is no breakpoint 3
             go 5 random      | write go [N] [SEED], not '5 random'
@@ -254,7 +254,7 @@ class CommandsTest {
     }
 
     @Test
-    void fairRunsAFairEnd() {
+    void fairRunsARecoveryPhase() {
         assertTrue(debugger.say("goto 6", "fair").contains("2 steps followed automatically"), debugger.say("where"));
         assertTrue(debugger.say("back 2", "step").contains("deliver n2 -> n3 Count{2} #1  (automatic)"));
     }
@@ -267,8 +267,8 @@ class CommandsTest {
     }
 
     @Test
-    void saveWritesTheScheduleWithoutOverwriting(@TempDir Path folder) throws Exception {
-        Path file = folder.resolve("kept.schedule");
+    void saveWritesTheScheduleWithoutOverwriting(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("kept.schedule");
         debugger.say("goto 4", "drop 1");
         assertEquals("saved 5 events in " + file + ", replayed strictly: no violation",
                 debugger.say("save " + file));
@@ -276,11 +276,11 @@ class CommandsTest {
         assertEquals("drop n1 -> n2 Count{1} #1", lines.get(lines.size() - 1));
         assertTrue(lines.contains("origin: edited"), lines::toString);
         assertTrue(debugger.refused("save " + file).contains("exists; choose another name"));
-        assertEquals("cannot write '" + folder.resolve("no/where") + "' (there is no folder "
-                + folder.resolve("no")
-                + "); choose another name", debugger.refused("save " + folder.resolve("no/where")));
-        assertEquals("'" + folder + "' is a folder; name a file like " + folder.resolve("saved.schedule"),
-                debugger.refused("save " + folder));
+        assertEquals("cannot write '" + directory.resolve("no/where") + "' (there is no directory "
+                + directory.resolve("no")
+                + "); choose another name", debugger.refused("save " + directory.resolve("no/where")));
+        assertEquals("'" + directory + "' is a directory; name a file like " + directory.resolve("saved.schedule"),
+                debugger.refused("save " + directory));
     }
 
     @Test

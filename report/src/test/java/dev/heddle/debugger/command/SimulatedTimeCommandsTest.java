@@ -61,14 +61,14 @@ class SimulatedTimeCommandsTest {
     }
 
     @Test
-    void theFuzzerGoesOn(@TempDir Path folder) throws Exception {
+    void theFuzzerGoesOn(@TempDir Path directory) throws Exception {
         TestDebugger empty = debugger("");
         assertEquals(3, empty.session().timeline().size());
         empty.say("goto 3");
         assertTrue(empty.say("go 20 1").startsWith("20 steps chosen with seed 1"));
         assertEquals(23, empty.session().position());
         assertTrue(empty.say("at 60s end").startsWith("after step 23 of "));
-        Path file = folder.resolve("x.schedule");
+        Path file = directory.resolve("x.schedule");
         assertTrue(empty.say("save " + file).contains("replayed strictly: no violation"));
         assertTrue(Files.readString(file).startsWith("heddle-schedule 2\n"));
     }
@@ -93,7 +93,7 @@ class SimulatedTimeCommandsTest {
     }
 
     @Test
-    void noEventCanFollowAFairEnd() {
+    void noEventCanFollowARecoveryPhase() {
         assertTrue(debugger("at 0.1s settle 1s").refused("at 0.3s crash n1").contains("all steps are automatic"));
     }
 }

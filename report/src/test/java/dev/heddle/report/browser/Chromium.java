@@ -73,7 +73,7 @@ final class Chromium implements AutoCloseable {
 
     private static String executable() {
         Optional<Path> found = Stream.of(System.getenv("PATH").split(":"))
-                .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
+                .flatMap(directory -> NAMES.stream().map(name -> Path.of(directory, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
         return found.orElseThrow(() -> new IllegalStateException(
@@ -106,7 +106,7 @@ final class Chromium implements AutoCloseable {
             }
             return message.get("result");
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
-            throw new IllegalStateException(method + " has no answer", e);
+            throw new IllegalStateException(method + " has no reply", e);
         }
     }
 

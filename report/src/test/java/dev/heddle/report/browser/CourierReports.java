@@ -3,8 +3,8 @@ package dev.heddle.report.browser;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.FirstDifference;
-import dev.heddle.report.explanation.Story;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The base of tests that open the report of an execution of {@link Courier}. */
 abstract class CourierReports extends Browsing {
-    static final List<String> STORY = List.of("boot n1", "boot n2", "boot n3",
+    static final List<String> EXPLANATION = List.of("boot n1", "boot n2", "boot n3",
             "command c1 -> n1 red", "deliver c1 -> n1 red #1",
             "deliver n1 -> n2 Parcel{red} #1",
             "fire n3 Alarm #1",
@@ -34,7 +34,7 @@ abstract class CourierReports extends Browsing {
     static final int SECOND_PARCEL = 11;
 
     @TempDir
-    Path folder;
+    Path directory;
     Page page;
 
     static RecordedExecution recorded(String name, List<String> lines) {
@@ -46,25 +46,25 @@ abstract class CourierReports extends Browsing {
     static RecordedExecution recorded(String name, List<String> lines, FirstDifference difference) {
         SpaceTime execution = Courier.of(3).followed(NetworkKind.FIFO, lines);
         boolean broken = execution.violation() != null;
-        Story story = broken
-                ? new Story("load", List.of(), List.of(), new Story.Conclusion(List.of(), false, difference))
-                : Story.NONE;
-        return RecordedExecution.of(name, execution, story, file -> List.of());
+        Explanation explanation = broken
+                ? new Explanation("load", List.of(), List.of(), new Explanation.Conclusion(List.of(), false, difference))
+                : Explanation.NONE;
+        return RecordedExecution.of(name, execution, explanation, file -> List.of());
     }
 
     Page opened(int width, int height, RecordedExecution... executions) throws IOException {
         return opened(width, height, null, executions);
     }
 
-    Page opened(int width, int height, String campaign, RecordedExecution... executions) throws IOException {
-        Path file = Files.writeString(folder.resolve("report.html"),
-                new ReportPage(List.of(executions), "./heddle replay 'it''s'.schedule", campaign).html());
+    Page opened(int width, int height, String search, RecordedExecution... executions) throws IOException {
+        Path file = Files.writeString(directory.resolve("report.html"),
+                new ReportPage(List.of(executions), "./heddle replay 'it''s'.schedule", search).html());
         page = opened(width, height, file);
         return page;
     }
 
-    Page story() throws IOException {
-        return opened(1400, 900, recorded("minimized", STORY));
+    Page explanation() throws IOException {
+        return opened(1400, 900, recorded("minimized", EXPLANATION));
     }
 
     String position() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LayoutInChromium extends CourierReports {
     @Test
     void bothThemesAreReadable() throws IOException {
-        story();
+        explanation();
         String light = page.evaluate("getComputedStyle(document.body).backgroundColor").text();
         assertEquals(List.of(), page.unreadable(), "light");
         page.prefer("dark");
@@ -31,7 +31,7 @@ class LayoutInChromium extends CourierReports {
 
     @Test
     void fitsNarrowAndWideScreens() throws IOException {
-        story();
+        explanation();
         for (int width : List.of(360, 700, 1000, 2400)) {
             page.size(width, 800);
             page.press("Home");
@@ -47,7 +47,7 @@ class LayoutInChromium extends CourierReports {
     /** On a phone the text of each step is wrapped within its row. */
     @Test
     void onAPhoneEveryStepCanBeRead() throws IOException {
-        story();
+        explanation();
         page.size(390, 900);
         for (String scheme : List.of("light", "dark")) {
             page.prefer(scheme);
@@ -89,9 +89,9 @@ class LayoutInChromium extends CourierReports {
     @ParameterizedTest
     @ValueSource(ints = {390, 1300, 1920})
     void namesAndStepsAreComplete(int width) throws IOException {
-        String html = new ReportPage(List.of(recorded("minimized", STORY)), "./heddle replay x", null).html();
+        String html = new ReportPage(List.of(recorded("minimized", EXPLANATION)), "./heddle replay x", null).html();
         String name = "order-coordinator";
-        page = opened(width, 900, Files.writeString(folder.resolve("names.html"), html.replaceAll("\\bn1\\b", name)));
+        page = opened(width, 900, Files.writeString(directory.resolve("names.html"), html.replaceAll("\\bn1\\b", name)));
         page.screenshot(SCREENSHOTS.resolve("names-" + width + ".png"));
         assertTrue(((List<?>) page.evaluate("[...document.querySelectorAll('.name')].map(n => n.firstChild.data)")
                 .value()).contains(name));

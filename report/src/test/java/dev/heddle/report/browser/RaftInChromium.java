@@ -12,16 +12,16 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the pages that the command line writes for the shortest known raft-45 schedule and for a Raft campaign. The
+ * Tests the pages that the command line writes for the shortest known raft-45 schedule and for a Raft search. The
  * script .ci/page-tests generates the pages and passes their location.
  */
 class RaftInChromium extends Browsing {
     private static final Pattern REPEATED = Pattern.compile("(n\\d) got exactly the same from (n\\d) before, at .*");
 
     private static Path written(String name) {
-        String folder = System.getProperty("heddle.pages");
-        assertNotNull(folder, "run .ci/page-tests, which writes the pages that are looked at here");
-        return Path.of(folder, name);
+        String directory = System.getProperty("heddle.pages");
+        assertNotNull(directory, "run .ci/page-tests, which writes the pages that are looked at here");
+        return Path.of(directory, name);
     }
 
     @Test
@@ -43,7 +43,7 @@ class RaftInChromium extends Browsing {
     }
 
     @Test
-    void theCampaignPageShowsItsCoverage() throws IOException {
+    void theSearchPageShowsItsCoverage() throws IOException {
         Page page = opened(1400, 900, written("raft-raft-46-1/index.html"));
         List<String> titles = page.texts("h2");
         assertTrue(titles.containsAll(List.of("Properties", "Faults")), titles::toString);
@@ -51,11 +51,11 @@ class RaftInChromium extends Browsing {
         assertTrue(rows.containsAll(List.of("election-safety", "crash")), rows::toString);
         assertEquals(List.of(), page.unreadable());
         assertTrue(page.overflow() <= 0);
-        page.screenshot(SCREENSHOTS.resolve("raft-campaign.png"));
+        page.screenshot(SCREENSHOTS.resolve("raft-search.png"));
         page.prefer("dark");
         assertEquals(List.of(), page.unreadable());
         page.size(400, 900);
         assertTrue(page.overflow() <= 0);
-        page.screenshot(SCREENSHOTS.resolve("raft-campaign-narrow.png"));
+        page.screenshot(SCREENSHOTS.resolve("raft-search-narrow.png"));
     }
 }

@@ -10,8 +10,8 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Outcome.Violated;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.FirstDifference;
-import dev.heddle.report.explanation.Story;
 import dev.heddle.report.page.RecordedExecution;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,28 +22,28 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the report page in a browser: its contents, even malicious ones, and navigation. */
 class ReportInChromium extends CourierReports {
-    private static final String SHOWN = "document.getElementById('campaign').checkVisibility()";
+    private static final String SHOWN = "document.getElementById('search').checkVisibility()";
 
     @Test
-    void linksToTheCampaignIfThereIsOne() throws IOException {
-        story();
+    void linksToTheSearchIfThereIsOne() throws IOException {
+        explanation();
         assertEquals(false, page.evaluate(SHOWN).value());
-        opened(390, 900, "index.html", recorded("minimized", STORY));
+        opened(390, 900, "index.html", recorded("minimized", EXPLANATION));
         assertEquals(true, page.evaluate(SHOWN).value());
         assertTrue(page.overflow() <= 0, () -> "it is wider than the window by " + page.overflow());
         for (String scheme : List.of("light", "dark")) {
             page.prefer(scheme);
             assertEquals(List.of(), page.unreadable(), scheme);
-            page.screenshot(SCREENSHOTS.resolve("of-a-campaign-" + scheme + ".png"));
+            page.screenshot(SCREENSHOTS.resolve("of-a-search-" + scheme + ".png"));
         }
         page.press("Tab");
-        assertEquals("campaign", page.evaluate("document.activeElement.id").text());
+        assertEquals("search", page.evaluate("document.activeElement.id").text());
         assertTrue(page.evaluate("document.activeElement.href").text().endsWith("/index.html"));
     }
 
     @Test
     void showsTheViolationAndOpensAtTheFirstWrongStep() throws IOException {
-        story();
+        explanation();
         assertEquals("load is violated", page.text("h1"));
         assertEquals("n2 has three parcels", page.text("#detail"));
         assertEquals("It first goes wrong at step 11: n2 gets Parcel{red} from n1.", page.text("#first"));
@@ -58,7 +58,7 @@ class ReportInChromium extends CourierReports {
     @Test
     void omitsTheTableIfOnlySentMessagesDiffer() throws IOException {
         Map<String, String> right = new TreeMap<>(Map.of("parcels", "0", "last", "none"));
-        opened(1400, 900, recorded("minimized", STORY, new FirstDifference(PASSED_ON, "the-bug",
+        opened(1400, 900, recorded("minimized", EXPLANATION, new FirstDifference(PASSED_ON, "the-bug",
                 "sends Parcel{red} to n2", "nothing changes", right)));
         assertEquals("It first goes wrong here", page.text(".card.wrong h3"));
         assertEquals(true, page.evaluate("document.querySelector('.card.wrong table') === null").value());
@@ -66,7 +66,7 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void supportsKeyboardNavigation() throws IOException {
-        story();
+        explanation();
         page.press("ArrowDown");
         assertEquals("12 / 19", position());
         page.press("ArrowUp");
@@ -91,7 +91,7 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void supportsPointerAndSliderNavigation() throws IOException {
-        story();
+        explanation();
         page.click("#row-5");
         assertEquals("5 / 19", position());
         page.click("#forth");
@@ -107,7 +107,7 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void theCausalPastAndFutureOfAStepStandOut() throws IOException {
-        story();
+        explanation();
         page.click("#row-6");
         assertEquals(List.of(1, 2, 4, 5), page.rows(".row.past"));
         assertEquals(List.of(11, 15, 19), page.rows(".row.future"));
@@ -120,7 +120,7 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void hoveringOverAnArrowShowsItsMessageAndClickingSelectsIt() throws IOException {
-        story();
+        explanation();
         page.click("#row-1");
         double[] at = page.middle("svg .message.delivered[data-message=\"4\"] .shaft");
         page.move(at[0], at[1]);
@@ -137,7 +137,7 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void showsEveryNodesStateNextToTheStep() throws IOException {
-        story();
+        explanation();
         assertEquals(3, page.count(".node"));
         assertEquals("parcels1 → 211", page.text(".node.acted .changed"));
         assertEquals("n3down", page.text(".node.out h4"));
@@ -150,7 +150,7 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void faultsAreMarked() throws IOException {
-        story();
+        explanation();
         assertEquals(1, page.count("svg .band.fault"));
         assertEquals(3, page.count("svg .cut-bar"));
         assertEquals(1, page.count("svg .life.down"));
@@ -160,7 +160,7 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void foundAndMinimizedAreBothThere() throws IOException {
-        opened(1400, 900, recorded("minimized", STORY), recorded("found", STORY.subList(0, 9)));
+        opened(1400, 900, recorded("minimized", EXPLANATION), recorded("found", EXPLANATION.subList(0, 9)));
         assertEquals("minimized: 19 steps · found: 9 steps",
                 page.text("#sizes"));
         page.click("#executions label:nth-of-type(2)");
@@ -173,8 +173,8 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void aLinkCanNameTheStepAtWhichItOpens() throws IOException {
-        opened(1400, 900, recorded("minimized", STORY), recorded("found", STORY.subList(0, 9)));
-        page.openAt(folder.resolve("report.html"), 5);
+        opened(1400, 900, recorded("minimized", EXPLANATION), recorded("found", EXPLANATION.subList(0, 9)));
+        page.openAt(directory.resolve("report.html"), 5);
         assertEquals("5 / 19", position());
         page.click("#executions label:nth-of-type(2)");
         assertEquals("9 / 9", position());
@@ -220,8 +220,8 @@ class ReportInChromium extends CourierReports {
     void ifSomethingNeverHappenedItOpensAtTheLastChange() throws IOException {
         Violation violation = Violation.of("progress", List.of("n2"), "n2 never gets blue");
         SpaceTime diagram =
-                Courier.of(3).recorded(NetworkKind.FIFO, STORY.subList(0, 12), new Violated(violation, true));
-        opened(1400, 900, RecordedExecution.of("minimized", diagram, Story.NONE, file -> List.of()));
+                Courier.of(3).recorded(NetworkKind.FIFO, EXPLANATION.subList(0, 12), new Violated(violation, true));
+        opened(1400, 900, RecordedExecution.of("minimized", diagram, Explanation.NONE, file -> List.of()));
         assertEquals("The last change of n2 is at step 11: n2 gets Parcel{red} from n1.", page.text("#first"));
         assertEquals("11 / 12", position());
         assertEquals("last change", page.text(".row.selected .badge.broken"));
@@ -232,7 +232,7 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void isAccessibleByScreenReaderAndKeyboard() throws IOException {
-        story();
+        explanation();
         page.press("Tab");
         assertEquals("theme", page.evaluate("document.activeElement.id").text());
         assertNotEquals("none", page.evaluate("getComputedStyle(document.activeElement).outlineStyle").text());
@@ -247,7 +247,7 @@ class ReportInChromium extends CourierReports {
 
     @Test
     void theReplayCommandIsCopied() throws IOException {
-        story();
+        explanation();
         page.click("#copy");
         page.await("document.getElementById('copy').textContent !== 'Copy'");
         assertEquals("Copied", page.text("#copy"));

@@ -18,11 +18,11 @@ class SuiteInChromium extends Browsing {
     private static final String SHOWN = ".results li:not([hidden]) b";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Page suite(Result... results) throws IOException {
         String html = new SummaryPage(new Heading(HOSTILE, HOSTILE, false), List.of(results), List.of()).html();
-        return opened(1400, 900, Files.writeString(folder.resolve("index.html"), html));
+        return opened(1400, 900, Files.writeString(directory.resolve("index.html"), html));
     }
 
     @Test

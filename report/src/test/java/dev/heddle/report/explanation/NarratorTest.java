@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The facts that stories tell of toy targets. The checked-in {@code .story} files have the exact words. */
+/** The facts that explanations tell of toy targets. The checked-in {@code .explanation} files have the exact words. */
 class NarratorTest {
     private static final String BOOT = "boot n1\nboot n2\n";
     private static final String LOST_UPDATE = """
@@ -54,11 +54,11 @@ class NarratorTest {
                 .collect(Collectors.joining());
     }
 
-    private static Story story(Target target, String events) {
-        return story(target, target, events);
+    private static Explanation explanation(Target target, String events) {
+        return explanation(target, target, events);
     }
 
-    private static Story story(Target target, Target withoutBug, String events) {
+    private static Explanation explanation(Target target, Target withoutBug, String events) {
         Schedule schedule = schedule(target, events);
         try (Replayer own = new Replayer(target, target.invariants(), schedule.header());
                 Replayer right = new Replayer(withoutBug, withoutBug.invariants(), schedule.header())) {
@@ -68,54 +68,54 @@ class NarratorTest {
         }
     }
 
-    /** Asserts that each pattern is found in a line of the story. */
-    private static void assertTells(Story story, String... facts) {
-        String text = String.join("\n", story.lines());
+    /** Asserts that each pattern is found in a line of the explanation. */
+    private static void assertTells(Explanation explanation, String... facts) {
+        String text = String.join("\n", explanation.lines());
         for (String fact : facts) {
             assertTrue(Pattern.compile(fact).matcher(text).find(), fact + " is missing in\n" + text);
         }
     }
 
-    private static void assertPassesIf(String condition, Story story) {
-        assertTells(story, "It passes if .*" + condition + ".*\\z");
-        assertFalse(story.passing().isEmpty());
+    private static void assertPassesIf(String condition, Explanation explanation) {
+        assertTells(explanation, "It passes if .*" + condition + ".*\\z");
+        assertFalse(explanation.passing().isEmpty());
     }
 
     @Test
     void tracesAValueBackThroughItsWriters() {
-        Story story = story(Relay.of(2, 6), BOOT + commands("add 2", "add 3")
+        Explanation explanation = explanation(Relay.of(2, 6), BOOT + commands("add 2", "add 3")
                 + "deliver n1 -> n2 Sum{2} #1\ndeliver n1 -> n2 Sum{5} #1");
-        assertTells(story, "^limit violated by n2", "4\\. n1 gets add 2 from c1.*sum from 0 to 2",
+        assertTells(explanation, "^limit violated by n2", "4\\. n1 gets add 2 from c1.*sum from 0 to 2",
                 "6\\. n1 .*sends Sum.5. to n2", "7\\. n2 .*sum from 0 to 2", "8\\. n2 .*sum from 2 to 7");
-        assertNull(story.difference());
+        assertNull(explanation.difference());
     }
 
     @Test
     void hasAtMostFifteenLines() {
         String[] additions = IntStream.rangeClosed(1, 40).mapToObj(n -> "add " + n).toArray(String[]::new);
         String crashes = "crash n2\nrecover n2\n".repeat(10);
-        Story story = story(Relay.thatDoubles(2, 1640), Relay.of(2, 1640), BOOT + crashes + commands(additions));
-        assertEquals(15, story.lines().size(), story.lines().toString());
-        assertTells(story, "n1 gets add 1 ", "n1 gets add 40 ");
+        Explanation explanation = explanation(Relay.thatDoubles(2, 1640), Relay.of(2, 1640), BOOT + crashes + commands(additions));
+        assertEquals(15, explanation.lines().size(), explanation.lines().toString());
+        assertTells(explanation, "n1 gets add 1 ", "n1 gets add 40 ");
     }
 
     @Test
     void tellsTheStateThatACrashHasLost() {
-        assertTells(story(Relay.of(2, 9), BOOT + commands("add 4") + "crash n1\nrecover n1\n" + commands("add 9")),
+        assertTells(explanation(Relay.of(2, 9), BOOT + commands("add 4") + "crash n1\nrecover n1\n" + commands("add 9")),
                 "5\\. n1 crashes", "6\\. n1 restarts.*sum from 4 to 0");
     }
 
     @Test
     void tellsWritesAndSyncsIfTheNodeCrashes() {
         String writes = BOOT + commands("write1", "write2", "sync", "write3");
-        assertTells(story(Relay.of(2, 9), writes + "crash n1\nrecover n1\n" + commands("add 9")),
+        assertTells(explanation(Relay.of(2, 9), writes + "crash n1\nrecover n1\n" + commands("add 9")),
                 "8\\. n1 .*syncs 2 records", "10\\. n1 .*writes 1 record", "11\\. n1 crashes.*loses 1 record");
-        assertFalse(story(Relay.of(2, 9), writes + commands("add 9")).lines().toString().contains("record"));
+        assertFalse(explanation(Relay.of(2, 9), writes + commands("add 9")).lines().toString().contains("record"));
     }
 
     @Test
     void tellsASyncBeforeACrashInAHandler() {
-        assertTells(story(Relay.of(2, 9), BOOT + commands("write1") + """
+        assertTells(explanation(Relay.of(2, 9), BOOT + commands("write1") + """
                 command c1 -> n1 sync
                 crash n1 during deliver c1 -> n1 sync #1 after sync 1
                 recover n1
@@ -125,37 +125,37 @@ class NarratorTest {
     @ParameterizedTest
     @CsvSource({"add 1, sum from 0 to 2, sum from 0 to 1", "ask, sum of 2, sum of 1", "tell, Sum{2}, Sum{1}"})
     void namesTheFirstStepThatDiffersWithoutTheBug(String command, String with, String without) {
-        Story story = story(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands(command, "add 5"));
-        assertEquals(4, story.difference().event());
-        assertTells(story, "4\\. .*" + Pattern.quote(with), "the-bug.*" + Pattern.quote(without));
+        Explanation explanation = explanation(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands(command, "add 5"));
+        assertEquals(4, explanation.difference().event());
+        assertTells(explanation, "4\\. .*" + Pattern.quote(with), "the-bug.*" + Pattern.quote(without));
     }
 
     @Test
     void aFieldThatIsWrittenDifferentlyFromTheStartIsNotCompared() {
-        assertNull(story(Relay.of(2, 4), Relay.of(2, 4).withUnit(" euros"), BOOT + commands("add 4")).difference());
+        assertNull(explanation(Relay.of(2, 4), Relay.of(2, 4).withUnit(" euros"), BOOT + commands("add 4")).difference());
     }
 
     @Test
     void theStartOfAnotherVersionIsNotWhereItGoesWrong() {
-        Story story = story(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands("version", "add 5"));
-        assertEquals(6, story.difference().event());
+        Explanation explanation = explanation(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands("version", "add 5"));
+        assertEquals(6, explanation.difference().event());
     }
 
     @Test
     void passesWithoutAPreemption() {
-        Story story = story(new Racy(), LOST_UPDATE);
-        assertTells(story, "4\\. n1 gets add.*preempted.*Racy.java:7", "5\\. .*count from 0 to 1", "6\\. n1 goes on");
-        assertPassesIf("n1 is not preempted at Racy.java:7", story);
+        Explanation explanation = explanation(new Racy(), LOST_UPDATE);
+        assertTells(explanation, "4\\. n1 gets add.*preempted.*Racy.java:7", "5\\. .*count from 0 to 1", "6\\. n1 goes on");
+        assertPassesIf("n1 is not preempted at Racy.java:7", explanation);
     }
 
     @Test
     void passesInAnotherOrder() {
-        assertPassesIf("before step 5: n1/worker", story(new Racy(), "boot n1\n" + commands("later", "check")));
+        assertPassesIf("before step 5: n1/worker", explanation(new Racy(), "boot n1\n" + commands("later", "check")));
     }
 
     @Test
     void passesIfACommandComesLater() {
-        assertPassesIf("c1 sends check to n1 \\d+ms later", story(new Racy(), """
+        assertPassesIf("c1 sends check to n1 \\d+ms later", explanation(new Racy(), """
                 at 1s command c1 -> n1 ask
                 at 1s command c1 -> n1 check
                 at 2s end
@@ -164,25 +164,25 @@ class NarratorTest {
 
     @Test
     void passesWithoutAFault() {
-        Story story = story(Relay.of(2, 8), BOOT + commands("add 4") + """
+        Explanation explanation = explanation(Relay.of(2, 8), BOOT + commands("add 4") + """
                 duplicate n1 -> n2 Sum{4} #1
                 deliver n1 -> n2 Sum{4} #1
                 deliver n1 -> n2 Sum{4} #2
                 """);
-        assertTells(story, "5\\. Sum.4. from n1 to n2 is duplicated\n");
-        assertPassesIf("step 5 does not happen", story);
+        assertTells(explanation, "5\\. Sum.4. from n1 to n2 is duplicated\n");
+        assertPassesIf("step 5 does not happen", explanation);
     }
 
     @Test
     void passesWithoutACommand() {
-        assertPassesIf("c1 does not send add 3", story(Relay.of(2, 5), BOOT + commands("add 2", "add 3")));
+        assertPassesIf("c1 does not send add 3", explanation(Relay.of(2, 5), BOOT + commands("add 2", "add 3")));
     }
 
     @Test
     void saysIfNoPassingExecutionIsFound() {
-        Story story = story(Relay.of(2, 0), "boot n1");
-        assertTells(story, "No passing execution was found.*\\z");
-        assertEquals(List.of(), story.passing());
+        Explanation explanation = explanation(Relay.of(2, 0), "boot n1");
+        assertTells(explanation, "No passing execution was found.*\\z");
+        assertEquals(List.of(), explanation.passing());
     }
 
     @Test
@@ -190,19 +190,19 @@ class NarratorTest {
         Relay target = Relay.of(2, 100);
         Schedule schedule = schedule(target, BOOT + commands("add 1"));
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
-            Story story = Narrator.tell(Replays.of(replayer, new Heartbeat()), null, schedule,
+            Explanation explanation = Narrator.tell(Replays.of(replayer, new Heartbeat()), null, schedule,
                     Violation.of("limit", List.of("n1"), "too much"));
-            assertTells(story, "No explanation was found");
-            assertEquals(List.of(), story.told());
+            assertTells(explanation, "No explanation was found");
+            assertEquals(List.of(), explanation.told());
         }
     }
 
-    /** Returns the story of a violation that occurs whenever an execution has a certain event. */
-    private static Story blaming(String culprit, String events) {
+    /** Returns the explanation of a violation that occurs whenever an execution has a certain event. */
+    private static Explanation blaming(String culprit, String events) {
         return blaming(culprit, events, new Outcome.Violated(Violation.of("limit", List.of("n1"), "")));
     }
 
-    private static Story blaming(String culprit, String events, Outcome.Violated end) {
+    private static Explanation blaming(String culprit, String events, Outcome.Violated end) {
         Relay target = Relay.of(2, 100);
         Schedule schedule = schedule(target, events);
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {

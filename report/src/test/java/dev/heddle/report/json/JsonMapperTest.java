@@ -41,7 +41,7 @@ class JsonMapperTest {
     }
 
     @Test
-    void setsAreSortedAndPathsMoveWithTheirFolder() {
+    void setsAreSortedAndPathsMoveWithTheirDirectory() {
         String json = new JsonMapper(Path.of("here")).write(new Sample(1, Set.of("c", "a", "b"), Path.of("here/x/y")));
         assertEquals("{\"count\":1,\"names\":[\"a\",\"b\",\"c\"],\"file\":\"x/y\"}", json);
         assertEquals(Path.of("there/x/y"), new JsonMapper(Path.of("there")).read(json, Sample.class).file());

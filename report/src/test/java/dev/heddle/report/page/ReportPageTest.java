@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -22,10 +22,10 @@ class ReportPageTest {
         SpaceTime execution = Courier.of(2)
                 .followed(NetworkKind.FIFO, "boot n1", "boot n2", "command c1 -> n1 " + command,
                         "deliver c1 -> n1 " + command + " #1");
-        List<Story.Line> lines = List.of(new Story.Line(4, "", command, command, "Desk.java:1", true));
-        Story story = new Story(command, lines, lines, Story.Conclusion.of(command));
+        List<Explanation.Line> lines = List.of(new Explanation.Line(4, "", command, command, "Desk.java:1", true));
+        Explanation explanation = new Explanation(command, lines, lines, Explanation.Conclusion.of(command));
         List<RecordedExecution> executions =
-                List.of(RecordedExecution.of("found", execution, story, file -> List.of(command)));
+                List.of(RecordedExecution.of("found", execution, explanation, file -> List.of(command)));
         return new ReportPage(executions, "replay it", "index.html").html();
     }
 

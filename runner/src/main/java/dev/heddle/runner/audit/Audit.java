@@ -57,25 +57,25 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
      * @param targets creates targets that share their classes, so that the recordings in this JVM expose static state
      */
     public Verdict run(Callable<Target> targets) throws Exception {
-        Path folder = jvm.folders().create("heddle-audit-");
+        Path directory = jvm.directories().create("heddle-audit-");
         ExecutorService two = Executors.newFixedThreadPool(2);
         try {
-            return run(targets, folder, two);
+            return run(targets, directory, two);
         } finally {
             two.shutdownNow();
             jvm.killAll();
-            jvm.folders().delete(folder);
+            jvm.directories().delete(directory);
         }
     }
 
-    private Verdict run(Callable<Target> targets, Path folder, ExecutorService pool) throws Exception {
+    private Verdict run(Callable<Target> targets, Path directory, ExecutorService pool) throws Exception {
         Target target = HangGuard.open(targets);
-        Path first = folder.resolve("first");
+        Path first = directory.resolve("first");
         AuditPlan.Recorded recorded = plan.record(target, false, first);
         if (recorded.failure() != null) {
             return new Verdict(recorded.exit(), recorded.message(), recorded.steps(), List.of(), null);
         }
-        Path fresh = folder.resolve("fresh");
+        Path fresh = directory.resolve("fresh");
         AuditPlan.Recorded again = plan.record(target, true, fresh);
         if (again.exit() == ExitCode.REJECTED) {
             return new Verdict(again.exit(), "in " + FRESH + ": " + again.message(), recorded.steps(), List.of(), null);
@@ -84,7 +84,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         Difference difference = difference(first, fresh);
         List<Future<FreshJvm.Result>> results = new ArrayList<>();
         for (Other other : difference == null ? OTHERS : List.<Other>of()) {
-            results.add(pool.submit(() -> recordedBy(other, file(other, folder))));
+            results.add(pool.submit(() -> recordedBy(other, file(other, directory))));
         }
         for (int i = 0; i < results.size() && difference == null; i++) {
             Other other = OTHERS.get(i);
@@ -95,7 +95,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
             }
             compared.add(other.description());
             // If the replay diverged, the comparison shows more than the exit code.
-            difference = difference(first, file(other, folder));
+            difference = difference(first, file(other, directory));
             if (difference != null) {
                 difference = difference.endedBy(result.exit() == ExitCode.USAGE ? result.err().strip() : null);
             }
@@ -117,8 +117,8 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         return new Verdict(ExitCode.DIVERGED, message, steps, compared, difference);
     }
 
-    private static Path file(Other other, Path folder) {
-        return folder.resolve("other-" + OTHERS.indexOf(other));
+    private static Path file(Other other, Path directory) {
+        return directory.resolve("other-" + OTHERS.indexOf(other));
     }
 
     /** Returns the first difference, or null. A JVM in which the scenario fails may have written no recording. */

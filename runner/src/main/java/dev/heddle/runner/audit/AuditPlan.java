@@ -4,9 +4,9 @@ import dev.heddle.harness.audit.Recording;
 import dev.heddle.harness.audit.RoundTrip;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.fuzz.HangGuard;
+import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  *
  * @param schedule the schedule to replay, or null to fuzz
  */
-public record AuditPlan(ResolvedTarget target, Schedule schedule, CampaignOptions options, int executions) {
+public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions options, int executions) {
     /** A finished recording, with the first rejected or diverged outcome, or null. */
     public record Recorded(long steps, Outcome failure) {
         public int exit() {
@@ -89,7 +89,7 @@ public record AuditPlan(ResolvedTarget target, Schedule schedule, CampaignOption
         if (schedule != null) {
             recording.replay(schedule, executions);
         } else {
-            recording.campaign(options.strategy(), options.settings().withWorkload(instance.workload()),
+            recording.search(options.strategy(), options.settings().withWorkload(instance.workload()),
                     target.header().seed(), executions);
         }
     }

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The build tool of the project in the working folder. */
+/** The build tool of the project in the working directory. */
 public enum BuildTool {
     MAVEN("target", "mvn test -Dtest='%1$s#%2$s' -Dheddle.schedule=%3$s"),
     GRADLE("build", "HEDDLE_SCHEDULE=%3$s ./gradlew cleanTest test --tests '%1$s'"),
@@ -24,18 +24,18 @@ public enum BuildTool {
         return System.getProperty("org.gradle.test.worker") != null ? GRADLE : in(Path.of(""));
     }
 
-    /** Returns the tool whose build file is in a folder. */
-    public static BuildTool in(Path folder) {
-        if (Files.exists(folder.resolve("pom.xml"))) {
+    /** Returns the tool whose build file is in a directory. */
+    public static BuildTool in(Path directory) {
+        if (Files.exists(directory.resolve("pom.xml"))) {
             return MAVEN;
         } else if (Stream.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts")
-                .map(folder::resolve).anyMatch(Files::exists)) {
+                .map(directory::resolve).anyMatch(Files::exists)) {
             return GRADLE;
         }
-        return Files.exists(folder.resolve("build.sbt")) ? SBT : OTHER;
+        return Files.exists(directory.resolve("build.sbt")) ? SBT : OTHER;
     }
 
-    /** Returns the folder for generated files. */
+    /** Returns the directory for generated files. */
     public Path output() {
         return Path.of(output);
     }

@@ -20,7 +20,7 @@ record FuzzCase(SearchSettings settings, ScenarioName scenario, LoadedScenario l
     @Override
     public void run() {
         // The schedules stay, because a search with another seed may not find them again.
-        RunFiles.deleteEarlier(folder(), name -> name.endsWith(".html"));
+        RunFiles.deleteEarlier(directory(), name -> name.endsWith(".html"));
         try (TestLog log = new TestLog(test.method(), "loading the scenario")) {
             test.announce("", loaded.judge(source -> search(source, log)));
         }
@@ -32,17 +32,17 @@ record FuzzCase(SearchSettings settings, ScenarioName scenario, LoadedScenario l
                 settings.complete(CheckSettings.open(source, settings.header(scenario.id(), values.seed())));
         FuzzRun.Plan plan = settings.plan(target, Distribution.NONE);
         RunContext context = new RunContext(log, RunControl.NONE, new FreshLoaderVerifier(loaded, test));
-        RunFiles files = RunFiles.in(folder(), target.header(), log::note);
+        RunFiles files = RunFiles.in(directory(), target.header(), log::note);
         FuzzResult result = new FuzzRun(context, target, files, plan).run(log::found);
         if (plan.accepted().growing()) {
-            log.note(plan.accepted().update(result.verdicts(), folder().getParent()));
+            log.note(plan.accepted().update(result.verdicts(), directory().getParent()));
         }
         return new SearchJudge(result, values.get(Settings.CORPUS), values.get(Settings.KEEP))
                 .judge(new ScenarioSummary(result).saveIn(files));
     }
 
-    /** Returns the test's folder below the output folder of the build. */
-    private Path folder() {
+    /** Returns the test's directory below the output directory of the build. */
+    private Path directory() {
         return BuildTool.present().output().resolve("heddle").resolve(test.testClass() + "." + test.method());
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Function;
  */
 final class LoadedScenario {
     /**
-     * The class loaders that no test uses now, by the loader and the class path of their tests. A build tool that keeps
+     * The class loaders that no test uses now, by the loader and the classpath of their tests. A build tool that keeps
      * its JVM drops the loader of the tests when it has compiled them again.
      */
     private static final Map<ClassLoader, Map<List<Path>, Queue<TargetClassPath>>> SPARE = new WeakHashMap<>();

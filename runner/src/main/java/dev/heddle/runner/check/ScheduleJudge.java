@@ -68,7 +68,7 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         if (result.outcome() instanceof Outcome.Violated violated) {
             return CaseResult.failed(
                     List.of(violated.violation().headline(), "  when " + file + " is replayed" + how),
-                    result.story(target).body(),
+                    result.explanation(target).body(),
                     CaseResult.replaying(command)).with(result.caveats().ofFind());
         } else if (result.outcome() instanceof Outcome.Rejected rejected) {
             return CaseResult.rejected(rejected.uncontrolled(), file.toString(), command);

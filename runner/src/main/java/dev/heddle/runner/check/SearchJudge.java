@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /**
  * The rules that turn the result of a search into the result of a test case.
  *
- * @param corpus the folder in which the user keeps schedules
- * @param keep true to copy a find into the corpus, false to show the command that copies it
+ * @param corpus the directory in which the user keeps schedules
+ * @param keep true to copy a failure into the corpus, false to show the command that copies it
  */
 public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
     private static final List<String> NOT_DETERMINISTIC = List.of(
@@ -68,7 +68,7 @@ public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
         List<String> what = new ArrayList<>(List.of(violation.headline(), "  " + origin));
         violation.advice().lines().forEach(advice -> what.add("  " + advice));
         if (find.schedule() == null) {
-            return CaseResult.failed(what, find.story().body(),
+            return CaseResult.failed(what, find.explanation().body(),
                     List.of("the schedule could not be saved; it was printed to standard error instead"));
         } else if (!find.replayable()) {
             String output = find.verification().output();
@@ -79,7 +79,7 @@ public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
         what.add("  " + length(find));
         List<String> nextSteps = new ArrayList<>(keeping(find));
         nextSteps.addAll(CaseResult.replaying(find.replayCommand()));
-        return CaseResult.failed(what, find.story().body(), nextSteps);
+        return CaseResult.failed(what, find.explanation().body(), nextSteps);
     }
 
     private static String length(ScenarioFailure find) {
@@ -113,8 +113,8 @@ public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
             WholeFile.write(place.file(), Files.readAllBytes(file));
             return List.of("kept as " + place.file() + ": commit it, so that each build replays it first");
         }
-        String folder = Files.isDirectory(corpus) ? "" : "mkdir -p " + corpus + " && ";
+        String directory = Files.isDirectory(corpus) ? "" : "mkdir -p " + corpus + " && ";
         return List.of("keep it, so that each build replays it first:",
-                "  " + folder + "cp -i " + file + " " + place.file());
+                "  " + directory + "cp -i " + file + " " + place.file());
     }
 }

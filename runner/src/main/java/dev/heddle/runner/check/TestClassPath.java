@@ -12,12 +12,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the class path of a test, independent of the build tool or IDE. */
+/** Finds the classpath of a test, independent of the build tool or IDE. */
 public final class TestClassPath {
     private TestClassPath() {}
 
     /**
-     * Returns the existing folders and jars. Those of the test's own loader come first, because the JVM's class path
+     * Returns the existing directories and jars. Those of the test's own loader come first, because the JVM's classpath
      * may be that of a build tool with other versions of the same classes.
      */
     public static List<Path> of(Class<?> test) {
@@ -47,7 +47,7 @@ public final class TestClassPath {
             try {
                 paths.add(Path.of(url.toURI()));
             } catch (URISyntaxException e) {
-                throw new IllegalArgumentException("class path entry " + url + " is not a file", e);
+                throw new IllegalArgumentException("classpath entry " + url + " is not a file", e);
             }
         }
     }

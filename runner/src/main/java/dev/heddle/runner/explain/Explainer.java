@@ -4,7 +4,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.TraceFormatter;
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.ResolvedTarget;
@@ -27,20 +27,20 @@ public record Explainer(RunContext context, ResolvedTarget target, RunFiles file
     public record Shown(String name, Schedule schedule, Path file) {}
 
     /** Returns the explanation that a violation has if the run is stopped first. */
-    public static Story interrupted(Violation violation) {
-        return Story.untold(violation, "the run was interrupted");
+    public static Explanation interrupted(Violation violation) {
+        return Explanation.untold(violation, "the run was interrupted");
     }
 
     /** Explains a violation, and tells the listener at once. */
-    public Story explain(Schedule schedule, Violation violation) {
-        Story story = context.unlessStopped(() -> target.story(schedule, violation)).orElse(interrupted(violation));
-        context.listener().explained(story);
-        return story;
+    public Explanation explain(Schedule schedule, Violation violation) {
+        Explanation explanation = context.unlessStopped(() -> target.explanation(schedule, violation)).orElse(interrupted(violation));
+        context.listener().explained(explanation);
+        return explanation;
     }
 
     /** Saves all steps of a schedule as text, below its explanation. */
-    public void saveTrace(String name, Schedule schedule, Story story) {
-        save(name, () -> TraceFormatter.text(schedule.header(), story.lines(), target.record(schedule)));
+    public void saveTrace(String name, Schedule schedule, Explanation explanation) {
+        save(name, () -> TraceFormatter.text(schedule.header(), explanation.lines(), target.record(schedule)));
     }
 
     /**
@@ -49,12 +49,12 @@ public record Explainer(RunContext context, ResolvedTarget target, RunFiles file
      * @param schedules the schedules to show, beginning with the one that is explained
      * @param summary the name of the summary page to link to, or null
      */
-    public Path savePage(String name, List<Shown> schedules, Story story, String summary) {
+    public Path savePage(String name, List<Shown> schedules, Explanation explanation, String summary) {
         context.listener().begins("writing " + name);
         Shown first = schedules.get(0);
         return save(name, () -> {
             List<RecordedExecution> executions = schedules.stream()
-                    .map(one -> RecordedReplay.of(one.name, one.schedule, target, one == first ? story : Story.NONE))
+                    .map(one -> RecordedReplay.of(one.name, one.schedule, target, one == first ? explanation : Explanation.NONE))
                     .filter(replay -> replay.result().outcome() instanceof Outcome.Violated)
                     .map(RecordedReplay::execution).toList();
             String command = context.verifier().command(first.file);

@@ -5,7 +5,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.report.SpaceTime;
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
@@ -16,10 +16,10 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
      * Replays a schedule.
      *
      * @param name the name of the execution on the page
-     * @param story the story of the schedule, or null to work it out
+     * @param explanation the explanation of the schedule, or null to work it out
      * @throws UncontrolledException if a handler hangs
      */
-    public static RecordedReplay of(String name, Schedule schedule, ResolvedTarget resolved, Story story) {
+    public static RecordedReplay of(String name, Schedule schedule, ResolvedTarget resolved, Explanation explanation) {
         int nodes = schedule.header().nodes();
         Target target = resolved.ofSize(nodes);
         Replay.Result result = Replay.recording(schedule).run(target, resolved.invariants());
@@ -27,7 +27,7 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
             throw new UncontrolledException(((Outcome.Rejected) result.outcome()).uncontrolled());
         }
         SpaceTime diagram = new SpaceTime(schedule, result.record(), result.outcome());
-        Story told = story == null ? result.story(resolved) : story;
+        Explanation told = explanation == null ? result.explanation(resolved) : explanation;
         return new RecordedReplay(RecordedExecution.of(name, diagram, told, resolved::sourceOf), result);
     }
 }

@@ -21,7 +21,7 @@ import dev.heddle.minimizer.UnreliableException;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.minimizer.pass.Passes;
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.Verification;
@@ -53,7 +53,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
      * Minimizes a schedule.
      *
      * @param origin the origin of the schedule, which the results inherit
-     * @param number the 0-based index of the find in its run
+     * @param number the 0-based index of the failure in its run
      */
     public MinimizedFind run(Schedule schedule, ScheduleOrigin origin, int number) {
         context.listener().begins("minimizing");
@@ -99,18 +99,18 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         context.listener().begins("explaining " + progress.name + ".schedule");
         // The result is explained before it is verified, because the user is waiting, and a fresh JVM takes seconds.
         Explainer explainer = new Explainer(context, target, files);
-        Story story = explainer.explain(smallest.schedule(), smallest.violation());
-        explainer.saveTrace(progress.name + ".trace", smallest.schedule(), story);
+        Explanation explanation = explainer.explain(smallest.schedule(), smallest.violation());
+        explainer.saveTrace(progress.name + ".trace", smallest.schedule(), explanation);
         List<MinimizedFind.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {
             others.add(new MinimizedFind.Other(other, files.saveNext("other", progress.text(other))));
         }
         if (file == null || context.control().stopRequested()) {
-            return new MinimizedFind(minimized, file, story, others, Verification.NONE, null);
+            return new MinimizedFind(minimized, file, explanation, others, Verification.NONE, null);
         }
         ReplayCheck.Verified verified = new ReplayCheck(context, target, files)
                 .verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule");
-        return new MinimizedFind(minimized, verified.file(), story, others, verified.result(), null);
+        return new MinimizedFind(minimized, verified.file(), explanation, others, verified.result(), null);
     }
 
     private static Schedule recorded(Execution execution) {

@@ -3,7 +3,7 @@ package dev.heddle.runner.minimize;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import java.util.List;
  * @param refusal the reason why minimizing was refused, or null
  */
 public record MinimizedFind(
-        Minimized minimized, Path schedule, Story story, List<Other> others, Verification verification,
+        Minimized minimized, Path schedule, Explanation explanation, List<Other> others, Verification verification,
         Refusal refusal) {
     /** An execution with another violation. Its file is null if it could not be saved. */
     public record Other(Execution execution, Path file) {}
@@ -32,7 +32,7 @@ public record MinimizedFind(
 
     /** @param best the best schedule so far, or null */
     static MinimizedFind refused(Refusal refusal, Path best) {
-        return new MinimizedFind(null, best, Story.NONE, List.of(), Verification.NONE, refusal);
+        return new MinimizedFind(null, best, Explanation.NONE, List.of(), Verification.NONE, refusal);
     }
 
     /** Returns true if a minimized schedule was saved and did not fail verification. */

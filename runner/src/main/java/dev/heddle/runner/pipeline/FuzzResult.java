@@ -2,7 +2,7 @@ package dev.heddle.runner.pipeline;
 
 import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 
 /**
  * The result of a search.
- * @param evidence the facts that decide the verdict if there is no find
- * @param finds the finds in the order of their executions
+ * @param evidence the facts that decide the verdict if there is no failure
+ * @param finds the failures in the order of their executions
  */
 public record FuzzResult(
         FuzzRun.Plan plan, ScenarioSearch.Result search, List<ScenarioFailure> finds, SearchEvidence evidence) {
-    public CampaignOptions options() {
-        return plan.campaign();
+    public SearchOptions options() {
+        return plan.search();
     }
 
     /** Returns the page about the primary failure, or null. */
@@ -37,7 +37,7 @@ public record FuzzResult(
         return primary().map(ScenarioFailure::page).orElse(null);
     }
 
-    /** Returns the find that decides the result of the run, if there is one. */
+    /** Returns the failure that decides the result of the run, if there is one. */
     public Optional<ScenarioFailure> primary() {
         return primary(finds);
     }
@@ -86,7 +86,7 @@ public record FuzzResult(
         return new UsageException(find.error().getMessage() + schedule, find.error());
     }
 
-    /** Returns lines about the extent of the search: its virtual time, and what it left unchecked or undecided. */
+    /** Returns lines about the extent of the search: its simulated time, and what it left unchecked or undecided. */
     public List<String> reach() {
         List<String> lines = new ArrayList<>(List.of(search.tally().extent().line()));
         if (exit() == ExitCode.OK && (options().run().limits().timed() || !idleFaults().isEmpty())) {

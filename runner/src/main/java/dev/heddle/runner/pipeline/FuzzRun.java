@@ -1,6 +1,6 @@
 package dev.heddle.runner.pipeline;
 
-import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.minimize.Minimization;
@@ -24,15 +24,15 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     /**
      * The options of a run.
      *
-     * @param minimizing the limits of minimizing each find, or null to keep finds as they are
-     * @param distribution divides the campaign among processes
+     * @param minimizing the limits of minimizing each failure, or null to keep finds as they are
+     * @param distribution divides the search among processes
      * @param accepted the failures that are only counted
      */
-    public record Plan(CampaignOptions campaign, Minimization.Terms minimizing, Distribution distribution,
+    public record Plan(SearchOptions options, Minimization.Terms minimizing, Distribution distribution,
             AcceptedFailures accepted) {
         /** Returns the listed failure signatures of the scenario. */
         public Set<String> listed() {
-            return accepted.signatures(campaign.header().target());
+            return accepted.signatures(search.header().target());
         }
 
         public boolean accepts(String signature) {
@@ -44,7 +44,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     public FuzzResult run(Consumer<ScenarioFailure> verified) {
         target.source().remark().ifPresent(context.listener()::note);
         ScenarioSearch.Result search = new ScenarioSearch(context, target, files, plan.distribution)
-                .run(plan.campaign, plan::accepts);
+                .run(plan.options, plan::accepts);
         List<ScenarioFailure> failures = new ArrayList<>();
         search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
         new Pipeline(context.control()::stopRequested, context.listener()::note).run(failures, verified);

@@ -7,7 +7,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
 import dev.heddle.runner.minimize.Minimization;
@@ -32,7 +32,7 @@ public final class ScenarioFailure implements Counterexample {
     private Path schedule;
     private Verification verification = Verification.NONE;
     private MinimizedFind minimized;
-    private Story story;
+    private Explanation explanation;
     private Path page;
 
     ScenarioFailure(FuzzRun run, FindFiles.Saved saved, List<ScenarioFailure> all) {
@@ -51,7 +51,7 @@ public final class ScenarioFailure implements Counterexample {
             schedule = verified.file();
             verification = verified.result();
         }
-        story = exit() == ExitCode.VIOLATION ? Explainer.interrupted(violation()) : Story.NONE;
+        explanation = exit() == ExitCode.VIOLATION ? Explainer.interrupted(violation()) : Explanation.NONE;
         return exit() == ExitCode.VIOLATION;
     }
 
@@ -66,7 +66,7 @@ public final class ScenarioFailure implements Counterexample {
     @Override
     public void explain() {
         if (!shortened()) {
-            story = explainer.explain(find.schedule(), violation());
+            explanation = explainer.explain(find.schedule(), violation());
         }
     }
 
@@ -76,8 +76,8 @@ public final class ScenarioFailure implements Counterexample {
             boolean primary = FuzzResult.primary(all).orElseThrow() == this;
             Explainer.Shown found = new Explainer.Shown("found", find.schedule(), schedule);
             page = explainer.savePage(primary ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
-                    shortened() ? List.of(minimized.shown(), found) : List.of(found), story(),
-                    run.plan().campaign().keepGoing() ? RunSummary.SUMMARY : null);
+                    shortened() ? List.of(minimized.shown(), found) : List.of(found), explanation(),
+                    run.plan().search().keepGoing() ? RunSummary.SUMMARY : null);
         }
     }
 
@@ -100,8 +100,8 @@ public final class ScenarioFailure implements Counterexample {
     }
 
     /** Returns the explanation of the {@link #shortest} schedule. */
-    public Story story() {
-        return shortened() ? minimized.story() : story;
+    public Explanation explanation() {
+        return shortened() ? minimized.explanation() : explanation;
     }
 
     /** Returns the report page, or null. */
@@ -133,7 +133,7 @@ public final class ScenarioFailure implements Counterexample {
         return uncontrolled() != null ? uncontrolled().what() : verification.rejection();
     }
 
-    /** Returns the run's exit code if this is the primary find. */
+    /** Returns the run's exit code if this is the primary failure. */
     public int exit() {
         if (error() != null) {
             return ExitCode.USAGE;
@@ -174,7 +174,7 @@ public final class ScenarioFailure implements Counterexample {
         return new TestVerdict(run.target().header().target(), violation() == null ? "" : violation().shape(),
                 exit() == ExitCode.REJECTED ? TestVerdict.Kind.REJECTED : TestVerdict.Kind.FAILED,
                 new TestVerdict.Executions(1, 1, find.execution(), 0, false), message,
-                Stream.concat(Stream.of(origin), story().body().stream()).toList(),
+                Stream.concat(Stream.of(origin), explanation().body().stream()).toList(),
                 schedule == null ? null : new TestVerdict.Saved(shortest(), page, replayCommand()));
     }
 }

@@ -17,7 +17,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 
-/** Runs this program in child JVMs with the same binary, flags and class path. */
+/** Runs this program in child JVMs with the same binary, flags and classpath. */
 public class FreshJvm {
     /** The lines about a child's progress, which are not part of its result. */
     private static final Pattern PROGRESS = Pattern.compile("(?m)^" + Launch.PROGRESS + ".*\\R");
@@ -40,7 +40,7 @@ public class FreshJvm {
 
     private final String mainClass;
     private final String classPath;
-    private final TemporaryFolders folders = new TemporaryFolders();
+    private final TemporaryDirectories directories = new TemporaryDirectories();
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
     private volatile boolean abandoned;
 
@@ -56,7 +56,7 @@ public class FreshJvm {
         this(mainClass, CLASS_PATH);
     }
 
-    /** Creates JVMs with another class path than that of this JVM. */
+    /** Creates JVMs with another classpath than that of this JVM. */
     public FreshJvm(String mainClass, String classPath) {
         this.mainClass = mainClass;
         this.classPath = classPath;
@@ -64,13 +64,13 @@ public class FreshJvm {
 
     /** Runs the program and waits for its end. */
     public Result run(List<String> moreFlags, List<String> arguments) throws IOException {
-        Path folder = folders.create("heddle-jvm-");
-        Path out = folder.resolve("out");
-        Path err = folder.resolve("err");
+        Path directory = directories.create("heddle-jvm-");
+        Path out = directory.resolve("out");
+        Path err = directory.resolve("err");
         try {
             List<String> flags = new ArrayList<>(moreFlags);
             if (!startsLikeThisJvm()) {
-                flags.add(AgentJar.flag(folder.resolve("agent.jar")));
+                flags.add(AgentJar.flag(directory.resolve("agent.jar")));
             }
             List<String> command = command(flags, arguments);
             ProcessBuilder builder = new ProcessBuilder(command);
@@ -89,13 +89,13 @@ public class FreshJvm {
                 running.remove(process);
             }
         } finally {
-            folders.delete(folder);
+            directories.delete(directory);
         }
     }
 
-    /** Returns the temporary folders, which {@link #abandonAll} deletes. */
-    public TemporaryFolders folders() {
-        return folders;
+    /** Returns the temporary directories, which {@link #abandonAll} deletes. */
+    public TemporaryDirectories directories() {
+        return directories;
     }
 
     /** Kills all running child JVMs. Any thread may call this. */
@@ -107,10 +107,10 @@ public class FreshJvm {
     public void abandonAll() {
         abandoned = true;
         killAll();
-        folders.deleteAll();
+        directories.deleteAll();
     }
 
-    /** Returns the command line of a JVM with the binary, flags and class path of this one. */
+    /** Returns the command line of a JVM with the binary, flags and classpath of this one. */
     List<String> command(List<String> moreFlags, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(JAVA);

@@ -19,7 +19,7 @@ public final class Launch {
 
     /** The property in which a build plugin passes the prefix of its replay command. */
     private static final String REPLAY = "heddle.replay";
-    /** The property with the folder from which that command resolves a relative path. */
+    /** The property with the directory from which that command resolves a relative path. */
     private static final String MODULE = "heddle.module";
 
     private Launch() {}
@@ -50,7 +50,7 @@ public final class Launch {
         return ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
     }
 
-    /** Returns the jars and folders of this program. */
+    /** Returns the jars and directories of this program. */
     public static List<Path> classPath() {
         return Stream.of(FreshJvm.CLASS_PATH.split(File.pathSeparator)).map(Path::of).filter(Files::exists).toList();
     }

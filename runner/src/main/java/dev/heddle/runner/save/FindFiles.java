@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps a campaign's finds on disk while it runs. */
+/** Keeps a search's finds on disk while it runs. */
 public final class FindFiles {
     private final RunFiles files;
     private List<Saved> saved = List.of();

@@ -22,26 +22,26 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The files of one run. If its folder cannot be written any more, the system's temporary folder is used; if that fails
- * too, schedules are printed, so that no find is lost.
+ * The files of one run. If its directory cannot be written any more, the system's temporary directory is used; if that fails
+ * too, schedules are printed, so that no failure is lost.
  */
 public final class RunFiles {
     private final Consumer<String> notes;
     private final Map<String, Integer> used = new HashMap<>();
     private final Header header;
     private Path out;
-    private Path folder;
+    private Path directory;
     private boolean elsewhere;
 
-    private RunFiles(Consumer<String> notes, Header header, Path out, Path folder) {
+    private RunFiles(Consumer<String> notes, Header header, Path out, Path directory) {
         this.notes = notes;
         this.header = header;
         this.out = out;
-        this.folder = folder;
+        this.directory = directory;
     }
 
     /**
-     * Returns the files of a run in a new folder below {@code out}, which is made when the first file is written.
+     * Returns the files of a run in a new directory below {@code out}, which is made when the first file is written.
      *
      * @throws UsageException if no file can be written there
      */
@@ -50,42 +50,42 @@ public final class RunFiles {
     }
 
     /**
-     * Returns the folder of the option {@code --out}, which need not exist yet.
+     * Returns the directory of the option {@code --out}, which need not exist yet.
      *
      * @throws UsageException if no file can be written there
      */
     public static Path requireWritable(String out) {
         if (out.isEmpty()) {
-            throw new UsageException("--out is empty; name a folder with --out DIR");
+            throw new UsageException("--out is empty; name a directory with --out DIR");
         }
         try {
             Path path = Path.of(out);
             Files.delete(Files.createTempFile(existing(path.toAbsolutePath()), ".heddle-", ".tmp"));
             return path;
         } catch (InvalidPathException e) {
-            throw new UsageException("--out '" + out + "' is not a path; name a folder with --out DIR", e);
+            throw new UsageException("--out '" + out + "' is not a path; name a directory with --out DIR", e);
         } catch (IOException e) {
             throw new UsageException("cannot write to '" + out + "' (" + FileErrors.in(Path.of(out), e)
-                    + "); name another folder with --out DIR", e);
+                    + "); name another directory with --out DIR", e);
         }
     }
 
     /**
-     * Deletes the {@link EarlierResults} with certain names from a folder.
+     * Deletes the {@link EarlierResults} with certain names from a directory.
      *
      * @throws UsageException if that fails
      */
-    public static void deleteEarlier(Path folder, Predicate<String> names) {
+    public static void deleteEarlier(Path directory, Predicate<String> names) {
         try {
-            EarlierResults.delete(folder, names);
+            EarlierResults.delete(directory, names);
         } catch (IOException e) {
-            throw new UsageException("cannot delete the results of an earlier run in " + folder + ": "
+            throw new UsageException("cannot delete the results of an earlier run in " + directory + ": "
                     + FileErrors.words(e) + "; delete them yourself", e);
         }
     }
 
     /**
-     * Deletes a file from the folders of earlier runs with this target, these bugs and this seed.
+     * Deletes a file from the directories of earlier runs with this target, these bugs and this seed.
      *
      * @throws UsageException if that fails
      */
@@ -95,17 +95,17 @@ public final class RunFiles {
                     .forEach(earlier -> deleteEarlier(earlier, name::equals));
         } catch (IOException e) {
             throw new UsageException(
-                    "cannot list " + out + ": " + FileErrors.words(e) + "; name another folder with --out DIR", e);
+                    "cannot list " + out + ": " + FileErrors.words(e) + "; name another directory with --out DIR", e);
         }
     }
 
-    /** Returns the files of a run in exactly this folder; files of earlier runs are replaced. */
-    public static RunFiles in(Path folder, Header header, Consumer<String> notes) {
-        return new RunFiles(notes, header, folder, folder);
+    /** Returns the files of a run in exactly this directory; files of earlier runs are replaced. */
+    public static RunFiles in(Path directory, Header header, Consumer<String> notes) {
+        return new RunFiles(notes, header, directory, directory);
     }
 
-    private static Path existing(Path folder) {
-        return Files.exists(folder) || folder.getParent() == null ? folder : existing(folder.getParent());
+    private static Path existing(Path directory) {
+        return Files.exists(directory) || directory.getParent() == null ? directory : existing(directory.getParent());
     }
 
     /** Saves a schedule. Returns the file, or null if the schedule could only be printed. */
@@ -154,17 +154,17 @@ public final class RunFiles {
 
     private Path write(String name, Function<Path, byte[]> content) {
         try {
-            return WholeFile.write(folder().resolve(name), content.apply(folder));
+            return WholeFile.write(directory().resolve(name), content.apply(directory));
         } catch (IOException | UnsupportedOperationException e) {
             String problem = "cannot write " + name + " below " + out + ": " + FileErrors.words(e);
-            boolean moved = moveToTemporaryFolder();
+            boolean moved = moveToTemporaryDirectory();
             notes.accept(problem + (moved ? "; trying " + out : ""));
             return moved ? write(name, content) : null;
         }
     }
 
-    /** Continues in a new folder that only this user can read. Returns false if that fails, or was done before. */
-    private boolean moveToTemporaryFolder() {
+    /** Continues in a new directory that only this user can read. Returns false if that fails, or was done before. */
+    private boolean moveToTemporaryDirectory() {
         if (elsewhere) {
             return false;
         }
@@ -173,7 +173,7 @@ public final class RunFiles {
         } catch (IOException e) {
             return false;
         }
-        folder = out;
+        directory = out;
         elsewhere = true;
         return true;
     }
@@ -189,7 +189,7 @@ public final class RunFiles {
         }
     }
 
-    /** Renames a saved file within its folder. Returns its new path. */
+    /** Renames a saved file within its directory. Returns its new path. */
     public Path rename(Path file, String name) {
         try {
             return Files.move(file, file.resolveSibling(name), StandardCopyOption.REPLACE_EXISTING);
@@ -199,10 +199,10 @@ public final class RunFiles {
         }
     }
 
-    private Path folder() throws IOException {
-        if (folder == null) {
-            folder = RunDirectory.create(out, header.target(), header.bugs(), header.seed());
+    private Path directory() throws IOException {
+        if (directory == null) {
+            directory = RunDirectory.create(out, header.target(), header.bugs(), header.seed());
         }
-        return Files.createDirectories(folder);
+        return Files.createDirectories(directory);
     }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * The results of a whole run: in words, as an exit code, as a page, in Markdown, and in JUnit's XML.
  *
- * @param out the folder for the page and the Markdown
+ * @param out the directory for the page and the Markdown
  */
 public record RunSummary(List<TestVerdict> verdicts, Path out) {
     /** The file name of the summary page. */
@@ -33,7 +33,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     /** The number of tests that the Markdown explains. The comment of a pull request has a limited size. */
     private static final int MAX_EXPLAINED = 20;
 
-    /** Returns a line such as {@code 214 tests, 100 orders each: 1 flaky, 213 passed}. */
+    /** Returns a line such as {@code 214 tests, 100 schedules each: 1 flaky, 213 passed}. */
     public String summary() {
         String counts = Stream.of(Kind.values()).filter(kind -> count(kind) > 0)
                 .map(kind -> Quantity.of(count(kind)) + " " + kind.id()).collect(Collectors.joining(", "));
@@ -50,7 +50,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         }
         int most = counts.get(counts.size() - 1);
         if (most == 1) {
-            return ", in the fixed order";
+            return ", in the default schedule";
         } else if (counts.get(0) == most) {
             return ", " + Quantity.of(most, "order") + " each";
         }
@@ -58,11 +58,11 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         String range =
                 (several.get(0) == most ? "" : Quantity.of(several.get(0)) + " to ") + Quantity.of(most, "order");
         return several.size() == counts.size() ? ", " + range + " each"
-                : ", " + Quantity.of(counts.size() - several.size()) + " in the fixed order and "
+                : ", " + Quantity.of(counts.size() - several.size()) + " in the default schedule and "
                         + Quantity.of(several.size()) + " in " + range;
     }
 
-    /** Returns a warning if the time budget has left concurrent tests only the fixed order. */
+    /** Returns a warning if the time budget has left concurrent tests only the default schedule. */
     public static Optional<String> neglect(List<TestVerdict> verdicts) {
         return Optional.of(verdicts.stream().filter(verdict -> verdict.executions().neglected()).count())
                 .filter(count -> count > 0)
@@ -129,10 +129,10 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     }
 
     /** Writes the XML file of one class. An accepted test appears as skipped, with the reason. */
-    public static void writeXml(List<TestVerdict> ofClass, Path folder) throws IOException {
+    public static void writeXml(List<TestVerdict> ofClass, Path directory) throws IOException {
         if (!ofClass.isEmpty()) {
             new TestReport(ofClass.get(0).className(), ofClass.stream().map(RunSummary::testCase).toList())
-                    .writeXml(folder);
+                    .writeXml(directory);
         }
     }
 

@@ -11,22 +11,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A folder of schedules, possibly of several scenarios.
+ * A directory of schedules, possibly of several scenarios.
  *
  * @param target accepts the names of the targets whose schedules are wanted
  */
-public record Corpus(Path folder, Predicate<String> target) {
+public record Corpus(Path directory, Predicate<String> target) {
     private static final String SUFFIX = ".schedule";
 
     /** Returns the schedules that name a wanted target or no target, sorted by path. */
     public List<Path> schedules() {
-        if (!Files.isDirectory(folder)) {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.toString().endsWith(SUFFIX)).filter(this::isOurs).sorted().toList();
         } catch (IOException e) {
-            throw new UsageException("the corpus " + folder + " cannot be read: " + e.getMessage(), e);
+            throw new UsageException("the corpus " + directory + " cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -43,9 +43,9 @@ public record Corpus(Path folder, Predicate<String> target) {
         }
     }
 
-    /** Returns the path of a schedule within the folder. */
+    /** Returns the path of a schedule within the directory. */
     public String name(Path schedule) {
-        return folder.relativize(schedule).toString().replace('\\', '/');
+        return directory.relativize(schedule).toString().replace('\\', '/');
     }
 
     private boolean isOurs(Path file) {

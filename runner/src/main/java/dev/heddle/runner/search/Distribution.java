@@ -1,14 +1,14 @@
 package dev.heddle.runner.search;
 
-import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.LocalQueue;
+import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.runner.Shard;
 import java.util.List;
 import java.util.Optional;
 
-/** Divides the executions of a campaign among processes. */
+/** Divides the executions of a search among processes. */
 public interface Distribution {
     /** Runs all executions in this process. */
     Distribution NONE = options -> new LocalQueue(options, 0, 1);
@@ -17,7 +17,7 @@ public interface Distribution {
     static Distribution of(Shard shard) {
         return new Distribution() {
             @Override
-            public ExecutionQueue queue(CampaignOptions options) {
+            public ExecutionQueue queue(SearchOptions options) {
                 return new LocalQueue(options, shard.number() - 1, shard.of());
             }
 
@@ -29,7 +29,7 @@ public interface Distribution {
     }
 
     /** Returns the queue of this process's executions. */
-    ExecutionQueue queue(CampaignOptions options);
+    ExecutionQueue queue(SearchOptions options);
 
     /** Publishes the counts of this process so far. Returns a line about each process, for the terminal. */
     default List<String> processes(Tally own) {
@@ -42,14 +42,14 @@ public interface Distribution {
     }
 
     /**
-     * Returns a sentence about executions that the campaign needed but no process has reported, with the fix. Such a
-     * campaign must not pass. Call it after {@link #total}, for a campaign without a find.
+     * Returns a sentence about executions that the search needed but no process has reported, with the fix. Such a
+     * search must not pass. Call it after {@link #total}, for a search without a failure.
      */
     default Optional<String> lostExecutions() {
         return Optional.empty();
     }
 
-    /** Returns true if {@link #total} covers only a part of the campaign, because the parts are merged later. */
+    /** Returns true if {@link #total} covers only a part of the search, because the parts are merged later. */
     default boolean isPart() {
         return false;
     }

@@ -1,7 +1,7 @@
 package dev.heddle.runner.search;
 
-import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
+import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
@@ -25,7 +25,7 @@ public final class MergedSearch implements Distribution {
      * @param notes receives a remark if a shard is missing, but another has a failure
      * @throws UsageException if the shards do not belong to one search with these settings
      */
-    public MergedSearch(MergedResults shards, CampaignSettings settings, Consumer<String> notes) {
+    public MergedSearch(MergedResults shards, SearchPlan settings, Consumer<String> notes) {
         this.shards = shards;
         this.notes = notes;
         Set<Shard> seen = new HashSet<>();
@@ -43,7 +43,7 @@ public final class MergedSearch implements Distribution {
     }
 
     @Override
-    public ExecutionQueue queue(CampaignOptions options) {
+    public ExecutionQueue queue(SearchOptions options) {
         List<Long> failures = failingExecutions(shards.verdicts());
         Optional<String> missing = shards.missing(result -> isComplete(result, options));
         if (failures.isEmpty()) {
@@ -59,7 +59,7 @@ public final class MergedSearch implements Distribution {
     }
 
     /** Returns true if a shard has a failure or has used up its budget. A time limit may leave it one execution. */
-    private static boolean isComplete(ShardResult result, CampaignOptions options) {
+    private static boolean isComplete(ShardResult result, SearchOptions options) {
         long assigned = Math.floorDiv(options.executions() - result.shard().number(), result.shard().of()) + 1;
         long needed = options.timeNanos() == Long.MAX_VALUE ? assigned : Math.min(1, assigned);
         return !failingExecutions(result.verdicts()).isEmpty() || result.search().tally().executions() >= needed;

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /** Reruns executions that failed in other processes. Rejects the target if any of them passes. */
 public final class RepeatedFinds implements ExecutionQueue {
     private final Queue<Long> executions;
-    /** The execution that each thread is running, until it reports a find. */
+    /** The execution that each thread is running, until it reports a failure. */
     private final Map<Thread, Long> expected = new ConcurrentHashMap<>();
 
     public RepeatedFinds(Collection<Long> executions) {

@@ -3,10 +3,10 @@ package dev.heddle.runner.search;
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.Campaign;
-import dev.heddle.harness.fuzz.CampaignOptions;
-import dev.heddle.harness.fuzz.CampaignResult;
 import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.Search;
+import dev.heddle.harness.fuzz.SearchOptions;
+import dev.heddle.harness.fuzz.SearchResult;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.runner.ResolvedTarget;
@@ -49,10 +49,10 @@ public final class ScenarioSearch {
     }
 
     /** @param accepted returns true for the signature of a failure that is only counted */
-    public Result run(CampaignOptions options, Predicate<String> accepted) {
-        Campaign campaign = new Campaign(target::forWorker, options, distribution.queue(options)).accepting(accepted);
-        context.control().onStop(campaign::stop);
-        CampaignResult own = runOrSaveAndThrow(campaign);
+    public Result run(SearchOptions options, Predicate<String> accepted) {
+        Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted);
+        context.control().onStop(search::stop);
+        SearchResult own = runOrSaveAndThrow(search);
         List<FindFiles.Saved> failures = files.save(own.finds());
         // Analyzing the lines takes a second, and says little about a search that its first failure has cut short.
         ReachedCode reached = failures.isEmpty() || options.keepGoing() ? reached(own.tally()) : ReachedCode.NONE;
@@ -63,11 +63,11 @@ public final class ScenarioSearch {
         return new Result(failures, total, headStartNanos + ownNanos, reached);
     }
 
-    private CampaignResult runOrSaveAndThrow(Campaign campaign) {
+    private SearchResult runOrSaveAndThrow(Search search) {
         try {
-            return campaign.run(() -> observe(campaign.finds(), campaign.tally()));
+            return search.run(() -> observe(search.finds(), search.tally()));
         } catch (Throwable e) {
-            files.save(campaign.finds()).stream().map(FindFiles.Saved::schedule).filter(Objects::nonNull)
+            files.save(search.finds()).stream().map(FindFiles.Saved::schedule).filter(Objects::nonNull)
                     .forEach(file -> context.listener().note("found before the following error: " + file));
             if (e.getCause() instanceof UsageException || e.getCause() instanceof UncontrolledException) {
                 throw (RuntimeException) e.getCause();

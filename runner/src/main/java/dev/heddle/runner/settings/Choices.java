@@ -39,11 +39,11 @@ public final class Choices {
      * number of rounds.
      *
      * @param deliveries the maximum number of deliveries, or 0
-     * @param nanos the maximum virtual time, or {@link Long#MAX_VALUE}
+     * @param nanos the maximum simulated time, or {@link Long#MAX_VALUE}
      */
     public static Limits limits(long deliveries, long nanos, Target target, Timing timing) {
         if (nanos != Long.MAX_VALUE && !timing.simulated()) {
-            throw new UsageException("a limit of virtual time needs simulated time; limit the deliveries instead");
+            throw new UsageException("a limit of simulated time needs simulated time; limit the deliveries instead");
         }
         Limits preferred = target.preferences().limits();
         if (deliveries != 0) {

@@ -2,7 +2,7 @@ package dev.heddle.runner.settings;
 
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.CampaignOptions;
+import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Checks;
@@ -123,7 +123,7 @@ public record SearchSettings(SettingValues values) {
 
     /** Returns the plan of a search. The distribution applies unless the settings select a shard. */
     public FuzzRun.Plan plan(ResolvedTarget resolved, Distribution distribution) {
-        CampaignOptions search = campaign(resolved);
+        SearchOptions search = search(resolved);
         Minimization.Terms minimizing = new Minimization.Terms(
                 Faults.moves(search.settings().faults(), search.settings().weights()),
                 FreshExecutions.of(search.strategy(), search.settings(), search.run().limits()),
@@ -134,9 +134,9 @@ public record SearchSettings(SettingValues values) {
     }
 
     /** Returns the options with which executions of a target are generated and checked. */
-    public CampaignOptions campaign(ResolvedTarget resolved) {
+    public SearchOptions search(ResolvedTarget resolved) {
         Header header = resolved.header();
-        return new CampaignOptions(header, Set.copyOf(resolved.invariants()),
+        return new SearchOptions(header, Set.copyOf(resolved.invariants()),
                 RunOptions.of(header).withLimits(limits(resolved.target(), header.timing())),
                 Choices.strategy(values.get(Settings.STRATEGY), header.timing()), events(resolved.target(), header),
                 values.limit(Settings.EXECUTIONS), values.limit(Settings.TIME), values.jobs(),
@@ -145,7 +145,7 @@ public record SearchSettings(SettingValues values) {
 
     private Limits limits(Target target, Timing timing) {
         Limits limits = Choices.limits(
-                values.find(Settings.MAX_DELIVERIES).orElse(0L), values.limit(Settings.VIRTUAL_TIME), target, timing);
+                values.find(Settings.MAX_DELIVERIES).orElse(0L), values.limit(Settings.SIMULATED_TIME), target, timing);
         if (values.find(Settings.ROUNDS).orElse(1) > 1 && !timing.simulated()) {
             throw new UsageException(values.spelling(Settings.ROUNDS)
                     + " needs simulated time; leave it out, or use the timing 'simulated'");

@@ -11,10 +11,10 @@ import static dev.heddle.runner.settings.Setting.Topic.SEARCH;
 import static dev.heddle.runner.settings.Setting.Topic.TARGET;
 import static dev.heddle.runner.settings.ValueType.Arity.LIST;
 import static dev.heddle.runner.settings.ValueType.Arity.REPEATED;
+import static dev.heddle.runner.settings.ValueType.DIRECTORY;
 import static dev.heddle.runner.settings.ValueType.DURATION;
 import static dev.heddle.runner.settings.ValueType.FILE;
 import static dev.heddle.runner.settings.ValueType.FLAG;
-import static dev.heddle.runner.settings.ValueType.FOLDER;
 import static dev.heddle.runner.settings.ValueType.choice;
 import static dev.heddle.runner.settings.ValueType.names;
 import static dev.heddle.runner.settings.ValueType.number;
@@ -88,9 +88,9 @@ public final class Settings {
             number(1),
             "The maximum number of deliveries in an execution. Replaces both limits of the scenario.");
 
-    public static final Setting<Long> VIRTUAL_TIME = add("virtualTime", new Role(SCENARIOS, EXECUTION),
+    public static final Setting<Long> SIMULATED_TIME = add("simulatedTime", new Role(SCENARIOS, EXECUTION),
             DURATION,
-            "The virtual time of an execution before its fair end. Replaces both limits of the scenario.");
+            "The simulated time of an execution before its recovery phase. Replaces both limits of the scenario.");
 
     public static final Setting<Integer> ROUNDS = add("rounds", new Role(SCENARIOS, EXECUTION),
             number(1, Integer.MAX_VALUE),
@@ -125,15 +125,15 @@ public final class Settings {
 
     public static final Setting<Boolean> KEEP_GOING = add("keepGoing", new Role(SCENARIOS, SEARCH),
             FLAG,
-            "Continue after a violation, and keep one find of each kind.");
+            "Continue after a violation, and keep one failure of each kind.");
 
     public static final Setting<Long> MINIMIZE_TIME = add("minimizeTime", new Role(SCENARIOS, SEARCH),
             DURATION,
-            "The time limit for minimizing each find. Default: no limit.");
+            "The time limit for minimizing each failure. Default: no limit.");
 
     public static final Setting<Boolean> NO_MINIMIZE = add("noMinimize", new Role(SCENARIOS, PROCESS),
             FLAG,
-            "Do not minimize finds.");
+            "Do not minimize failures.");
 
     public static final Setting<Integer> JOBS = add("jobs", new Role(BOTH, PROCESS),
             number(1, 1_024),
@@ -141,12 +141,12 @@ public final class Settings {
                     + " scenario within a test.");
 
     public static final Setting<Path> CORPUS = add("corpus", new Role(BOTH, PROCESS),
-            FOLDER.withDefault("src/test/heddle"),
-            "The folder of the schedules that you keep, which builds and existing tests replay first.");
+            DIRECTORY.withDefault("src/test/heddle"),
+            "The directory of the schedules that you keep, which builds and existing tests replay first.");
 
     public static final Setting<Boolean> KEEP = add("keep", new Role(SCENARIOS, PROCESS),
             FLAG,
-            "Copy a find into the corpus.");
+            "Copy a failure into the corpus.");
 
     public static final Setting<Path> SCHEDULE = add("schedule", new Role(BOTH, PROCESS),
             FILE,

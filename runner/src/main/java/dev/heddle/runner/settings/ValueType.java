@@ -26,7 +26,7 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
             () -> new Malformed("must be a duration, was '" + text + "'; " + Durations.FORM)));
 
     static final ValueType<Path> FILE = of("FILE", Path::of);
-    static final ValueType<Path> FOLDER = of("DIR", Path::of);
+    static final ValueType<Path> DIRECTORY = of("DIR", Path::of);
 
     static final ValueType<Map<String, Double>> WEIGHTS =
             new ValueType<>("K=W", Arity.LIST, ValueType::weights, Optional.empty());
@@ -85,9 +85,9 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
         return new ValueType<>(label, arity, parser, Optional.of(text));
     }
 
-    /** Returns true if a value is the name of a file or a folder. */
+    /** Returns true if a value is the name of a file or a directory. */
     public boolean isPath() {
-        return label.equals(FILE.label) || label.equals(FOLDER.label);
+        return label.equals(FILE.label) || label.equals(DIRECTORY.label);
     }
 
     /** Returns true if the type takes any number of values. */

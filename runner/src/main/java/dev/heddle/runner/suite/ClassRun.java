@@ -61,12 +61,12 @@ final class ClassRun {
         return broken == null ? search.outlook() : search.outlook().ended();
     }
 
-    /** Returns true if a failure should be explained before the class gets further orders. */
+    /** Returns true if a failure should be explained before the class gets further schedules. */
     boolean hasNewFailure() {
         return files.options().plan().isTimed() && outlook().settledFailures() > judgedFailures;
     }
 
-    /** @throws UsageException if the class path is not usable, or a schedule that is replayed does not fit */
+    /** @throws UsageException if the classpath is not usable, or a schedule that is replayed does not fit */
     void runOrder(TestExecutor executor, int number) {
         executor.load();
         try {

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  * Thread-safe.
  *
  * <p>Without a time limit, classes run in sequence, and idle workers share the orders of the last ones. With a time
- * limit, all fixed orders come first. The next order then goes to the class that has had the least time for each test
+ * limit, all default schedules come first. The next order then goes to the class that has had the least time for each test
  * that may still turn out to be flaky, and a class whose orders repeat each other gets less.
  */
 final class ClassScheduler {

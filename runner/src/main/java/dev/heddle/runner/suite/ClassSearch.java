@@ -20,13 +20,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the tests of one class in many orders, and counts their results.
+ * Runs the tests of one class in many schedules, and counts their results.
  *
  * <p>Each execution runs the whole class, as a build would. So fixtures keep their meaning, and tests may build on each
  * other.
  */
 final class ClassSearch {
-    /** The number of further orders for a test that has only exceeded a limit. Each may take seconds. */
+    /** The number of further schedules for a test that has only exceeded a limit. Each may take seconds. */
     private static final int ORDERS_AFTER_EXCESS = 3;
 
     /** The number of orders after which a test that has failed in all of them is not expected to pass. */
@@ -46,7 +46,7 @@ final class ClassSearch {
     private final Set<String> known = new LinkedHashSet<>();
     /** The tests that were rejected or have exceeded a limit, each with its trial. They do not run again. */
     private final Map<String, Trial> retired = new LinkedHashMap<>();
-    /** The tests that run only in the fixed order, because nothing runs beside them and time is limited. */
+    /** The tests that run only in the default schedule, because nothing runs beside them and time is limited. */
     private final Set<String> sequential = new HashSet<>();
     /** The tests that were planned in an execution that has ended normally. */
     private final Set<String> offered = new HashSet<>();
@@ -66,14 +66,14 @@ final class ClassSearch {
     private volatile Outlook outlook = new Outlook(0, 0, 0, 0, 0, 0, false);
     /** The tests that the next order is expected to run. */
     private volatile TestSelection upcoming;
-    /** The variables that several threads have touched in the fixed order. */
+    /** The variables that several threads have touched in the default schedule. */
     private volatile Set<String> shared = Set.of();
 
     /**
-     * The figures by which a class gets further orders.
+     * The figures by which a class gets further schedules.
      *
      * @param openTests the tests whose outcome more orders may change
-     * @param settledFailures the tests that are known to be flaky, or have failed in many orders
+     * @param settledFailures the tests that are known to be flaky, or have failed in many schedules
      * @param over true if the class needs no further order
      */
     record Outlook(

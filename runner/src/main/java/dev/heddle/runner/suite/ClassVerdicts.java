@@ -35,7 +35,7 @@ final class ClassVerdicts {
     private final BooleanSupplier stopped;
     private final long explainingNanos;
 
-    /** The tests that have failed in all orders, and can run on the plain runtime without a rejected test. */
+    /** The tests that have failed in all orders, and can run without Heddle without a rejected test. */
     private final Set<String> comparable = new LinkedHashSet<>();
 
     private final Map<String, String> overLimit = new HashMap<>();
@@ -193,7 +193,7 @@ final class ClassVerdicts {
         }
         boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
         Kind outcome = passes && files.options().accepts(tally) ? Kind.KNOWN : flaky ? Kind.FLAKY : Kind.FAILED;
-        String cause = example.story().passCondition().filter(condition -> passes).orElse(details.get(0));
+        String cause = example.explanation().passCondition().filter(condition -> passes).orElse(details.get(0));
         return new TestVerdict(selection.className(), test, outcome, executions(tally),
                 new Reason(frequency(tally, passes), details, cause, false), example.saved());
     }
@@ -204,7 +204,7 @@ final class ClassVerdicts {
         } else if (tally.failures < tally.executions) {
             return "fails in " + Quantity.of(tally.failures) + " of " + Quantity.of(tally.executions, "order");
         }
-        String orders = tally.executions == 1 ? "the fixed order" : "all " + Quantity.of(tally.executions, "order");
+        String orders = tally.executions == 1 ? "the default schedule" : "all " + Quantity.of(tally.executions, "order");
         return "fails in " + orders + (passes ? ", but passes in others" : "");
     }
 

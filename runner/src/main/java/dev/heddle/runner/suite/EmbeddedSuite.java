@@ -64,7 +64,7 @@ public final class EmbeddedSuite {
      * @param tests the names of the tests; empty for all
      * @param executions the number of orders, unless a setting replaces it
      * @param settings returns the value of a property, or null
-     * @throws UsageException if a setting is invalid, or the class path is not usable
+     * @throws UsageException if a setting is invalid, or the classpath is not usable
      */
     public static List<TestVerdict> judge(
             Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
@@ -131,8 +131,8 @@ public final class EmbeddedSuite {
             Map<Class<?>, List<String>> classes, Build build, BiConsumer<Class<?>, List<TestVerdict>> receiver) {
         Map<String, Class<?>> own = new TreeMap<>();
         classes.keySet().stream().filter(build::isInShard).forEach(type -> own.put(type.getName(), type));
-        BuildFolder folder = build.folder();
-        folder.begin(build.shard(), own.keySet());
+        BuildDirectory directory = build.directory();
+        directory.begin(build.shard(), own.keySet());
         Map<String, List<TestVerdict>> judged = new TreeMap<>();
         simulate(classes, OrderPlan.EXECUTIONS, build, new SuiteRun.Verdicts() {
             @Override
@@ -145,7 +145,7 @@ public final class EmbeddedSuite {
                 }
             }
         });
-        folder.save(build.shard(), judged).ifPresent(TestLog::print);
+        directory.save(build.shard(), judged).ifPresent(TestLog::print);
         classes.keySet().forEach(type -> receiver.accept(type, judged.getOrDefault(type.getName(), List.of())));
     }
 
@@ -161,7 +161,7 @@ public final class EmbeddedSuite {
                     .acceptingUnsupported(build.acceptsUnsupported())
                     .run(selected, build.settings.jobs(), receiver);
             if (options.known().growing()) {
-                log.note(options.known().update(verdicts, build.folder().path().getParent()));
+                log.note(options.known().update(verdicts, build.directory().path().getParent()));
             }
             return verdicts;
         }
@@ -216,14 +216,14 @@ public final class EmbeddedSuite {
     private static SuiteOptions options(Set<Class<?>> classes, int executions, Build build) {
         return SuiteOptions.of(TestClasses.of(classes.iterator().next()),
                 SettingValues.NONE.with(Settings.EXECUTIONS, executions).overriddenBy(build.settings),
-                build.folder().path(), file -> replayCommand(file, classes, build));
+                build.directory().path(), file -> replayCommand(file, classes, build));
     }
 
     private static String replayCommand(Path schedule, Set<Class<?>> classes, Build build) {
-        // Build tools select a nested class by its binary name, but the name of its folder has only dots.
-        String folder = schedule.getParent().getFileName().toString();
-        String testClass = classes.stream().map(Class::getName).filter(name -> name.replace('$', '.').equals(folder))
-                .findFirst().orElse(folder);
+        // Build tools select a nested class by its binary name, but the name of its directory has only dots.
+        String directory = schedule.getParent().getFileName().toString();
+        String testClass = classes.stream().map(Class::getName).filter(name -> name.replace('$', '.').equals(directory))
+                .findFirst().orElse(directory);
         return build.testCommand
                 .map(command -> "HEDDLE_SCHEDULE=" + Launch.quoted(schedule.toString()) + " "
                         + command.replace("%s", testClass))
@@ -254,8 +254,8 @@ public final class EmbeddedSuite {
             return settings.get(Settings.ACCEPT_UNSUPPORTED);
         }
 
-        BuildFolder folder() {
-            return BuildFolder.present(testCommand.orElse(""));
+        BuildDirectory directory() {
+            return BuildDirectory.present(testCommand.orElse(""));
         }
 
         Shard shard() {

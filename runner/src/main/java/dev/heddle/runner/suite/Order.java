@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param beginsAt the date at which the clock begins, or null for the default
  * @param seed the seed of the tests' own random numbers
- * @param deviations the differences from the {@linkplain Deviations fixed order}
+ * @param deviations the differences from the {@linkplain Deviations default schedule}
  */
 record Order(TestSelection selection, StartDate beginsAt, long seed, List<Event> deviations) {
     /** The beginning of the name of a target that is a test. */
@@ -38,7 +38,7 @@ record Order(TestSelection selection, StartDate beginsAt, long seed, List<Event>
         deviations = List.copyOf(deviations);
     }
 
-    /** Returns the fixed order of some tests. */
+    /** Returns the default schedule of some tests. */
     static Order fixed(TestSelection selection, StartDate beginsAt) {
         return new Order(selection, beginsAt, 0, List.of());
     }

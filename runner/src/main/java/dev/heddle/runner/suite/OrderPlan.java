@@ -6,8 +6,8 @@ import dev.heddle.harness.schedule.StartDate;
  * The orders in which tests run. A class's n-th order depends only on the seed.
  *
  * @param beginsAt the date at which the clock begins, or null for the default. A kept schedule has its own.
- * @param executions the most orders of a class. The first is the fixed order; 0 only replays.
- * @param nanos the real time after which only fixed orders begin, or {@link #UNTIMED}
+ * @param executions the most orders of a class. The first is the default schedule; 0 only replays.
+ * @param nanos the real time after which only default schedules begin, or {@link #UNTIMED}
  */
 public record OrderPlan(long seed, StartDate beginsAt, int executions, long nanos) {
     /** The number of orders if there is no other limit. */
@@ -15,7 +15,7 @@ public record OrderPlan(long seed, StartDate beginsAt, int executions, long nano
 
     public static final long UNTIMED = Long.MAX_VALUE;
 
-    /** Returns true if each test gets as many orders as the time allows and as it needs. */
+    /** Returns true if each test gets as many schedules as the time allows and as it needs. */
     boolean isTimed() {
         return nanos != UNTIMED;
     }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Revises verdicts by running their tests on the plain runtime. */
+/** Revises verdicts by running their tests without Heddle. */
 final class PlainResults {
     /** The real time that a test may take if its result counts. It may have to download and start a container. */
     private static final Duration LIMIT_IF_COUNTED = Duration.ofMinutes(10);
@@ -28,7 +28,7 @@ final class PlainResults {
 
     private final Runs runs;
 
-    /** The runs on the plain runtime; see {@link PlainRun#run}. */
+    /** The runs without Heddle; see {@link PlainRun#run}. */
     interface Runs {
         Map<String, PlainRun.Result> run(TestSelection selection, String reason, Duration limit);
     }
@@ -38,7 +38,7 @@ final class PlainResults {
     }
 
     /**
-     * Runs each test that fails in all orders on the plain runtime, and adds that result to its verdict. A test that
+     * Runs each test that fails in all orders without Heddle, and adds that result to its verdict. A test that
      * exceeds a limit only in Heddle is not a livelock, and is rejected.
      */
     List<TestVerdict> compared(ClassVerdicts.Result run) {
@@ -54,15 +54,15 @@ final class PlainResults {
                         return notingWhy(verdict, "It could not be compared with the plain runtime.", results);
                     } else if (plain.timedOut()) {
                         return noting(verdict,
-                                "It does not end within " + limit.toSeconds() + " s on the plain runtime either.");
+                                "It does not end within " + limit.toSeconds() + " s without Heddle either.");
                     } else if (plain.status() == Status.FAILED) {
-                        return noting(verdict, "It does not pass on the plain runtime either.");
+                        return noting(verdict, "It does not pass without Heddle either.");
                     } else if (!run.overLimit().containsKey(verdict.test())) {
                         return noting(verdict,
-                                "It passes on the plain runtime, so the difference is probably Heddle's own.");
+                                "It passes without Heddle, so the difference is probably Heddle's own.");
                     }
                     return results.containsKey(PlainRun.BUSY) && isBusyAlone(verdict, run, limit)
-                            ? noting(verdict, "It passes on the plain runtime, but a thread goes on computing there.")
+                            ? noting(verdict, "It passes without Heddle, but a thread goes on computing there.")
                             : rejected(verdict, run);
                 });
     }
@@ -94,7 +94,7 @@ final class PlainResults {
      */
     private static TestVerdict rejected(TestVerdict verdict, ClassVerdicts.Result run) {
         Stream<String> limit = Stream.ofNullable(run.overLimit().get(verdict.test()));
-        return verdict.with(Kind.REJECTED, new Reason("exceeds a limit of Heddle, but passes on the plain runtime",
+        return verdict.with(Kind.REJECTED, new Reason("exceeds a limit of Heddle, but passes without Heddle",
                 Stream.concat(limit, verdict.details().stream().skip(1)).toList()));
     }
 
@@ -141,12 +141,12 @@ final class PlainResults {
     private static TestVerdict counted(TestVerdict rejected, Map<String, PlainRun.Result> results) {
         PlainRun.Result plain = worst(results, rejected.test());
         if (plain == null && results.containsKey(PlainRun.NOT_RUN)) {
-            return notingWhy(rejected, "It could not be run on the plain runtime.", results);
+            return notingWhy(rejected, "It could not be run without Heddle.", results);
         }
         Kind outcome = plain == null || plain.status() == Status.FAILED ? Kind.FAILED
                 : plain.status() == Status.PASSED ? Kind.PASSED : Kind.SKIPPED;
         return new TestVerdict(rejected.className(), rejected.test(), outcome, rejected.executions(),
-                "on the plain runtime; in Heddle it " + rejected.message(),
+                "without Heddle; in Heddle it " + rejected.message(),
                 plain == null ? List.of("the plain JVM ended before this test reported a result") : plain.failure(),
                 null);
     }

@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs tests once on the plain runtime, in a child JVM whose main class this is. */
+/** Runs tests once without Heddle, in a child JVM whose main class this is. */
 final class PlainRun {
     private static final long POLL_MILLIS = 100;
 
@@ -68,7 +68,7 @@ final class PlainRun {
     private final Consumer<String> notes;
     private volatile boolean killed;
 
-    // A build tool such as sbt has Heddle in a class loader, not on the class path of its JVM.
+    // A build tool such as sbt has Heddle in a class loader, not on the classpath of its JVM.
     private final FreshJvm jvm = new FreshJvm(PlainRun.class.getName(), joined(TestClassPath.of(PlainRun.class)));
 
     /**
@@ -98,7 +98,7 @@ final class PlainRun {
      */
     Map<String, Result> run(TestSelection selection, String reason, Duration limit) {
         String tests = selection.tests().isEmpty() ? "" : "#" + String.join(", #", selection.tests());
-        notes.accept("running " + selection.className() + tests + " on the plain runtime, " + reason);
+        notes.accept("running " + selection.className() + tests + " without Heddle, " + reason);
         synchronized (ONE_AT_A_TIME) {
             return runAll(selection, limit);
         }
@@ -118,14 +118,14 @@ final class PlainRun {
 
     private Map<String, Result> runInOneJvm(TestSelection selection, Duration limit) {
         try {
-            Path folder = jvm.folders().create("heddle-plain-");
+            Path directory = jvm.directories().create("heddle-plain-");
             try {
-                write(folder.resolve(PROPERTIES), System.getProperties());
-                return runChild(folder.resolve(RESULTS), Stream.concat(
-                        Stream.of(joined(classes.path()), "" + folder, "" + limit, selection.className()),
+                write(directory.resolve(PROPERTIES), System.getProperties());
+                return runChild(directory.resolve(RESULTS), Stream.concat(
+                        Stream.of(joined(classes.path()), "" + directory, "" + limit, selection.className()),
                         selection.tests().stream()).toList());
             } finally {
-                jvm.folders().delete(folder);
+                jvm.directories().delete(directory);
             }
         } catch (IOException e) {
             return withoutResults(false, "the plain JVM cannot be started: " + e.getMessage(), "");
@@ -192,7 +192,7 @@ final class PlainRun {
         }
     }
 
-    /** @param arguments the class path, the folder of the files, the time limit, a class, and its selected tests */
+    /** @param arguments the classpath, the directory of the files, the time limit, a class, and its selected tests */
     public static void main(String[] arguments) throws IOException, InterruptedException, ClassNotFoundException {
         ParentProcess.onEnd(() -> Runtime.getRuntime().halt(ExitCode.INTERRUPTED));
         read(Path.of(arguments[1], PROPERTIES)).forEach(System.getProperties()::putIfAbsent);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The settings of a run of existing tests.
  *
  * @param kept the schedules that are replayed first. Those of the accepted failures are added.
- * @param out the folder for schedules and pages
+ * @param out the directory for schedules and pages
  * @param replayCommand returns the command that replays a saved schedule
  */
 public record SuiteOptions(
@@ -40,9 +40,9 @@ public record SuiteOptions(
                 classes, plan, kept, only.isPresent() ? AcceptedFailures.NONE : values.accepted(), out, replayCommand);
     }
 
-    /** Returns the schedules of tests in a folder, which need not exist. */
-    private static List<Schedule> corpus(Path folder) {
-        return new Corpus(folder, TestSource::names).schedules().stream()
+    /** Returns the schedules of tests in a directory, which need not exist. */
+    private static List<Schedule> corpus(Path directory) {
+        return new Corpus(directory, TestSource::names).schedules().stream()
                 .map(file -> ScheduleFile.read(file.toString()).schedule())
                 .filter(schedule -> TestSource.names(schedule.header().target())).toList();
     }

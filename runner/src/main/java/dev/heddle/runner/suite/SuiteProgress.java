@@ -28,7 +28,7 @@ record SuiteProgress(double done, long tests, long orders, long failing, long na
                 plan.isTimed() ? plan.nanos() - spentNanos : estimateNanos);
     }
 
-    /** Returns a line such as {@code [#####---------------] 214 tests, 1,200 orders, 1 failing, 7:30 left}. */
+    /** Returns a line such as {@code [#####---------------] 214 tests, 1,200 schedules, 1 failing, 7:30 left}. */
     String line() {
         int filled = (int) (done * BAR_WIDTH);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nanosLeft);

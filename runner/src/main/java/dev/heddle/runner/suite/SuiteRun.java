@@ -71,7 +71,7 @@ public final class SuiteRun {
     /**
      * Returns the verdicts of all tests, or of those that have run if the run was stopped.
      *
-     * @throws UsageException if the class path is not usable
+     * @throws UsageException if the classpath is not usable
      */
     public List<TestVerdict> run(List<TestSelection> classes, int jobs, Verdicts receiver) {
         // An invalid limit must end the run here, because it would later count as a failure of each class.

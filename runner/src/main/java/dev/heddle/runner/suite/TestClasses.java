@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The classes of the tests and of their libraries.
  *
- * @param path the folders and jars
+ * @param path the directories and jars
  * @param assertions true if {@code assert} statements are enabled
  */
 public record TestClasses(List<Path> path, boolean assertions) {

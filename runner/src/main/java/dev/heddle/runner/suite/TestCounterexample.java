@@ -5,8 +5,8 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.report.SpaceTime;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Narrator;
-import dev.heddle.report.explanation.Story;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.runner.pipeline.Counterexample;
 import dev.heddle.runner.verdict.TestVerdict;
@@ -33,7 +33,7 @@ final class TestCounterexample implements Counterexample {
     /** The shortest failing execution, or null if it has not been recorded. */
     private TestExecutor.Recorded shortest;
     private boolean minimized;
-    private Story story = Story.NONE;
+    private Explanation explanation = Explanation.NONE;
 
     /** A failing and a passing trial, each of which may be null. */
     private record Examples(Trial failing, Trial passing) {
@@ -151,7 +151,7 @@ final class TestCounterexample implements Counterexample {
             remarks.add("It passes in the same order with another seed: the result depends on random numbers, or on"
                     + " the order of a hash table.");
         }
-        story = Narrator.tell(replays, null, order.schedule(test), failing.failures().get(test).violation());
+        explanation = Narrator.tell(replays, null, order.schedule(test), failing.failures().get(test).violation());
         failing.failedBefore(test).ifPresent(
                 first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
     }
@@ -162,7 +162,7 @@ final class TestCounterexample implements Counterexample {
             Trial failing = shortest.trial();
             Outcome failed = new Outcome.Violated(failing.failures().get(test).violation());
             SpaceTime diagram = new SpaceTime(FailureFiles.schedule(test, failing), shortest.record(), failed);
-            RecordedExecution execution = RecordedExecution.of("failing", diagram, story, executor::source);
+            RecordedExecution execution = RecordedExecution.of("failing", diagram, explanation, executor::source);
             page = files.savePage(test, failing, execution, saved().replay());
         }
     }
@@ -192,12 +192,12 @@ final class TestCounterexample implements Counterexample {
     }
 
     /** Returns the explanation, which has no lines if the test never passes. */
-    Story story() {
-        return story;
+    Explanation explanation() {
+        return explanation;
     }
 
     /** Returns the explanation without its headline, and further sentences. */
     List<String> lines() {
-        return Stream.concat(story.body().stream(), remarks.stream()).toList();
+        return Stream.concat(explanation.body().stream(), remarks.stream()).toList();
     }
 }

@@ -21,9 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the test classes on a class path, without running or rewriting them. */
+/** Finds the test classes on a classpath, without running or rewriting them. */
 public final class TestDiscovery {
-    /** The names of the classes in a jar that may be tests. In a folder, every class may be one. */
+    /** The names of the classes in a jar that may be tests. In a directory, every class may be one. */
     private static final Pattern IN_JAR = Pattern.compile(
             "(?!org\\.scalatest|org\\.junit\\.|junit\\.|munit\\.|org\\.specs2\\.|org\\.testng\\.)"
                     + "(.*\\.)?(Test\\w*|\\w*(Test|Tests|TestCase|Spec|Suite|IT))");
@@ -35,7 +35,7 @@ public final class TestDiscovery {
     private final List<Path> classPath;
     private final List<Path> scanned;
 
-    /** @param scanned the folders and jars in which tests are looked for */
+    /** @param scanned the directories and jars in which tests are looked for */
     public TestDiscovery(List<Path> classPath, List<Path> scanned) {
         this.classPath = classPath;
         this.scanned = scanned;
@@ -105,7 +105,7 @@ public final class TestDiscovery {
                     .map(type -> name.contains(".") ? type : type.substring(type.lastIndexOf('.') + 1)).toList();
             throw matching.isEmpty()
                     ? new UsageException(
-                            "there is no class '" + name + "' on the class path" + Likeness.hint(name, known))
+                            "there is no class '" + name + "' on the classpath" + Likeness.hint(name, known))
                     : noTests(matching.get(0));
         }
         return withTests;
@@ -136,7 +136,7 @@ public final class TestDiscovery {
 
     static UsageException noTests(String className) {
         return new UsageException(className + " has no tests that Heddle can run; it needs JUnit 5 with its engine"
-                + " (junit-jupiter), JUnit 4, TestNG, ScalaTest, specs2 or MUnit on the class path");
+                + " (junit-jupiter), JUnit 4, TestNG, ScalaTest, specs2 or MUnit on the classpath");
     }
 
     private static Pattern pattern(String name) {

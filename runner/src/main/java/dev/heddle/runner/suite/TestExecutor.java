@@ -79,9 +79,9 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /**
-     * Runs an execution of a search. Execution 0 has the fixed order, whatever the seed.
+     * Runs an execution of a search. Execution 0 has the default schedule, whatever the seed.
      *
-     * @param fixed the fixed order of the tests
+     * @param fixed the default schedule of the tests
      * @param focus the test after which the execution ends; empty to run all
      * @param shared the variables at which to aim preemptions. An executor does not learn them from its own earlier
      *     executions, because an order would then depend on the worker that runs it.
@@ -101,7 +101,7 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /**
-     * Runs an execution of a search with a third of the fixed order's limits. Returns the trial if the test has passed
+     * Runs an execution of a search with a third of the default schedule's limits. Returns the trial if the test has passed
      * within them, and so is clearly not just slow.
      */
     Optional<Trial> passesQuickly(Order fixed, String test, NumberedExecution execution) {
@@ -212,7 +212,7 @@ final class TestExecutor implements AutoCloseable {
             abandon(own, progress -> progress.abandoned(hung.behavior()));
         } catch (HookError refusal) {
             abandon(own, progress -> progress.abandoned(
-                    new UncontrolledBehavior(refusal.getMessage(), "run this test on the plain runtime", refusal)));
+                    new UncontrolledBehavior(refusal.getMessage(), "run this test without Heddle", refusal)));
             if (refusal.isFatal()) {
                 throw new UsageException(refusal.getMessage(), refusal);
             }
@@ -252,7 +252,7 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /**
-     * Opens the class path, unless that has been done.
+     * Opens the classpath, unless that has been done.
      *
      * @throws UsageException if it is not usable
      */

@@ -23,7 +23,7 @@ final class TestLoader implements AutoCloseable {
     private final TargetClassPath classes;
     private final TestFramework frameworks;
 
-    /** @throws UsageException if the class path is not usable */
+    /** @throws UsageException if the classpath is not usable */
     TestLoader(TestClasses tests) {
         try {
             classes = TargetClassPath.open(tests.path(), getClass().getClassLoader());
@@ -40,7 +40,7 @@ final class TestLoader implements AutoCloseable {
             return (TestFramework) loader.loadClass(FRAMEWORKS).getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new UsageException("the test frameworks cannot be loaded: " + Objects.toString(e.getCause(), "" + e)
-                    + "; does the class path have several versions of them?", e);
+                    + "; does the classpath have several versions of them?", e);
         }
     }
 

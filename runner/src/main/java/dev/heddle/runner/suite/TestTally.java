@@ -94,14 +94,14 @@ final class TestTally {
     }
 
     /**
-     * Returns true if the test is flaky, or has failed in so many orders that it is not expected to pass. A known
-     * failure settles nothing, because further orders may show another.
+     * Returns true if the test is flaky, or has failed in so many schedules that it is not expected to pass. A known
+     * failure settles nothing, because further schedules may show another.
      */
     boolean isSettledFailure() {
         return failing != null && !isListed() && (passing != null || executions >= ClassSearch.FEWEST_ORDERS);
     }
 
-    /** Returns true if further orders may change the outcome. */
+    /** Returns true if further schedules may change the outcome. */
     boolean isOpen() {
         return executions > 0 && !isSettledFailure();
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record SearchEvidence(Target target, List<Invariant> selected, Tally tally, Completeness completeness) {
     /**
-     * The relation of the tally to the whole campaign.
+     * The relation of the tally to the whole search.
      *
      * @param shard true for one of several parts, which may be empty; their merge is judged again
      * @param lost a sentence about executions that no process has reported
@@ -108,7 +108,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     private Optional<String> nothingToCheck() {
         // Each violation that has not ended the search was accepted.
         if (extent().count(ExecutionEnd.FIND) == tally.executions()) {
-            return Optional.of(NOTHING + "every execution ended at an accepted find; fix that bug first");
+            return Optional.of(NOTHING + "every execution ended at an accepted failure; fix that bug first");
         }
         List<Invariant> decisive = properties().isEmpty() ? selected : properties();
         // Without commands, a property may be about the state in which the actors start.
@@ -128,8 +128,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     private Optional<String> undecided(Invariant property) {
         long decided = count(Topic.CHECKED, property);
         long undecided = count(Topic.UNDECIDED, property);
-        // An execution that ends before its fair end cannot tell whether the property would have applied.
-        long settled = extent().count(ExecutionEnd.FAIR_END) + extent().count(ExecutionEnd.STUCK);
+        // An execution that ends before its recovery phase cannot tell whether the property would have applied.
+        long settled = extent().count(ExecutionEnd.RECOVERY_PHASE) + extent().count(ExecutionEnd.STUCK);
         long unsettled = property.within() != null && target.preferences().settleShare() >= 1
                 ? tally.executions() - Math.max(settled, decided)
                 : 0;

@@ -24,9 +24,9 @@ public record TestVerdict(
     /**
      * The reason for an outcome.
      *
-     * @param message one line about a test that has not passed, otherwise an empty text
+     * @param message one line about a test that has not passed, otherwise an empty string
      * @param details further lines, such as the explanation of a failure
-     * @param cause the one line of the details that says most, or an empty text
+     * @param cause the one line of the details that says most, or an empty string
      * @param followsFixture true if the outcome only follows from that of the class's fixture
      */
     public record Reason(String message, List<String> details, String cause, boolean followsFixture) {
@@ -93,7 +93,7 @@ public record TestVerdict(
      *
      * @param firstFailed the number of the first that failed, from 0; null if none did
      * @param seconds the test's share of the real time that its class took
-     * @param neglected true if the test is concurrent, but the time budget has left it only the fixed order
+     * @param neglected true if the test is concurrent, but the time budget has left it only the default schedule
      * @param signatures the signatures of its failures
      */
     public record Executions(

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Verifies schedules with {@code heddle replay} in a child JVM.
  *
- * @param options additional options, such as the class path
+ * @param options additional options, such as the classpath
  * @param notes receives a remark if the replay ended without a result
  */
 public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl control, Consumer<String> notes)
@@ -29,7 +29,7 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
         try {
             // A single replay ends before the optimizing compiler pays off.
             result = jvm.run(List.of("-XX:TieredStopAtLevel=1"),
-                    Stream.concat(arguments(file).stream(), Stream.of("--no-story", "--verifying")).toList());
+                    Stream.concat(arguments(file).stream(), Stream.of("--no-explanation", "--verifying")).toList());
         } catch (IOException e) {
             return unknown(e.getMessage());
         }
@@ -46,7 +46,7 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
     /** Reports a replay that ended without a verdict. */
     private Verification unknown(String why) {
         if (!control.stopRequested()) {
-            notes.accept("the find could not be replayed in a fresh JVM: " + why);
+            notes.accept("the failure could not be replayed in a fresh JVM: " + why);
         }
         return Verification.NONE;
     }

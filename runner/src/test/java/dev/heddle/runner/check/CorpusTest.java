@@ -12,15 +12,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CorpusTest {
     @Test
-    void aScheduleMayNameItsScenarioWithOrWithoutTheMethod(@TempDir Path folder) throws IOException {
-        Path plain = Files.writeString(folder.resolve("a.schedule"), "target: Shop");
-        Path full = Files.writeString(folder.resolve("b.schedule"), "target: Shop#sells");
-        Files.writeString(folder.resolve("c.schedule"), "target: Shopper");
+    void aScheduleMayNameItsScenarioWithOrWithoutTheMethod(@TempDir Path directory) throws IOException {
+        Path plain = Files.writeString(directory.resolve("a.schedule"), "target: Shop");
+        Path full = Files.writeString(directory.resolve("b.schedule"), "target: Shop#sells");
+        Files.writeString(directory.resolve("c.schedule"), "target: Shopper");
 
         assertEquals(List.of(plain, full),
-                new Corpus(folder, new ScenarioName("Shop", "sells")::isNamedBy).schedules());
-        assertEquals(List.of(plain, full), new Corpus(folder, new ScenarioName("Shop", "")::isNamedBy).schedules());
-        assertEquals(List.of(plain), new Corpus(folder, new ScenarioName("Shop", "buys")::isNamedBy).schedules());
+                new Corpus(directory, new ScenarioName("Shop", "sells")::isNamedBy).schedules());
+        assertEquals(List.of(plain, full), new Corpus(directory, new ScenarioName("Shop", "")::isNamedBy).schedules());
+        assertEquals(List.of(plain), new Corpus(directory, new ScenarioName("Shop", "buys")::isNamedBy).schedules());
     }
 
     @Test

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FreshJvmTest {
     @Test
-    void aChildRunsTheJarOnlyIfItHasTheSameMainClass(@TempDir Path folder) throws IOException {
+    void aChildRunsTheJarOnlyIfItHasTheSameMainClass(@TempDir Path directory) throws IOException {
         Manifest manifest = new Manifest();
         Attributes attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         attributes.put(Attributes.Name.MAIN_CLASS, getClass().getName());
         attributes.put(Attributes.Name.CLASS_PATH, Stream.of(FreshJvm.CLASS_PATH.split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toUri().toString()).collect(Collectors.joining(" ")));
-        Path jar = folder.resolve("program.jar");
+        Path jar = directory.resolve("program.jar");
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
 
         Process process = new ProcessBuilder(

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of a running campaign reflect its current finds. */
+/** The files of a running search reflect its current finds. */
 class FindFilesTest {
     private static final Header HEADER = Header.of("toy", 4, 7);
 

@@ -12,10 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Finds are preserved if the runs folder is unavailable. */
+/** Finds are preserved if the runs directory is unavailable. */
 class RunFilesTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final List<String> notes = new ArrayList<>();
 
@@ -29,8 +29,8 @@ class RunFilesTest {
     }
 
     @Test
-    void fallsBackToTheTemporaryFolder() throws IOException {
-        Path out = folder.resolve("runs");
+    void fallsBackToTheTemporaryDirectory() throws IOException {
+        Path out = directory.resolve("runs");
         RunFiles files = files(out);
         blockWithAFile(out);
         Path saved = files.saveSchedule("found.schedule", "events");
@@ -42,8 +42,8 @@ class RunFilesTest {
     }
 
     @Test
-    void fallsBackToTheTemporaryFolderIfTheRunsFolderIsLostLater() throws IOException {
-        RunFiles files = files(folder);
+    void fallsBackToTheTemporaryDirectoryIfTheRunsDirectoryIsLostLater() throws IOException {
+        RunFiles files = files(directory);
         Path first = files.saveSchedule("found.schedule", "events");
         Files.delete(first);
         blockWithAFile(first.getParent());
@@ -54,8 +54,8 @@ class RunFilesTest {
     }
 
     @Test
-    void printsTheFileIfNoFolderIsWritable() throws IOException {
-        Path out = folder.resolve("runs");
+    void printsTheFileIfNoDirectoryIsWritable() throws IOException {
+        Path out = directory.resolve("runs");
         RunFiles files = files(out);
         blockWithAFile(out);
         String temporary = System.getProperty("java.io.tmpdir");
@@ -70,7 +70,7 @@ class RunFilesTest {
 
     @Test
     void anExistingRunIsKept() throws IOException {
-        assertEquals("toy-none-7", files(folder).save("x", "1").getParent().getFileName().toString());
-        assertEquals("toy-none-7-2", files(folder).save("x", "2").getParent().getFileName().toString());
+        assertEquals("toy-none-7", files(directory).save("x", "1").getParent().getFileName().toString());
+        assertEquals("toy-none-7-2", files(directory).save("x", "2").getParent().getFileName().toString());
     }
 }

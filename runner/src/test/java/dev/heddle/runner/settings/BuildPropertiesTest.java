@@ -117,10 +117,10 @@ class BuildPropertiesTest {
     }
 
     @Test
-    void junitsFileIsReadAndChecked(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("junit-platform.properties"), "heddle.rounds=3");
+    void junitsFileIsReadAndChecked(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("junit-platform.properties"), "heddle.rounds=3");
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, null)) {
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, null)) {
             Thread.currentThread().setContextClassLoader(loader);
             assertEquals(3, BuildProperties.ofThisJvm(name -> null).get(Settings.ROUNDS));
             Files.writeString(file, "heddle.executions=10");

@@ -164,9 +164,9 @@ class PlainResultsTest {
     }
 
     @Test
-    void aTestSeesItsOwnClassPath(@TempDir Path folder) throws IOException {
+    void aTestSeesItsOwnClassPath(@TempDir Path directory) throws IOException {
         List<Path> path = new ArrayList<>(TestClasses.of(getClass()).path());
-        path.add(Files.createDirectory(folder.resolve("only-for-tests")));
+        path.add(Files.createDirectory(directory.resolve("only-for-tests")));
         TestSelection test = TestSelection.parse("dev.heddle.awkward.ReadsProperties#seesItsClassPath");
 
         assertEquals(Map.of("seesItsClassPath", new PlainRun.Result(Status.PASSED, List.of())),

@@ -34,7 +34,7 @@ class SuiteRunTest {
     private static final String PACKAGE = "dev.heddle.awkward.";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** Returns the verdicts of a class by the names of their tests. */
     private static Map<String, TestVerdict> judge(String name, int executions) {
@@ -51,11 +51,11 @@ class SuiteRunTest {
         }
     }
 
-    /** Returns the verdicts of {@code heddle test}, which runs no rejected test on the plain runtime. */
+    /** Returns the verdicts of {@code heddle test}, which runs no rejected test without Heddle. */
     private Map<String, TestVerdict> test(String name, int executions, RunControl control) {
         SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(SuiteRunTest.class), true),
                 new OrderPlan(1, null, executions, OrderPlan.UNTIMED), List.of(), AcceptedFailures.NONE,
-                folder.resolve("out"), Path::toString);
+                directory.resolve("out"), Path::toString);
         try (TestLog log = new TestLog(name, "running")) {
             return new SuiteRun(options, log, control)
                     .run(List.of(TestSelection.parse(PACKAGE + name)), 1, new SuiteRun.Verdicts() {})
@@ -85,8 +85,8 @@ class SuiteRunTest {
     void noTestKeepsTheOthersFromRunning() {
         Map<String, TestVerdict> verdicts = test("Awkward", 3, RunControl.NONE);
         assertOutcome(Kind.FAILED, verdicts.get("alwaysFails"));
-        assertSays("It does not pass on the plain runtime either.", verdicts.get("alwaysFails"));
-        assertSays("the difference is probably Heddle's own", verdicts.get("failsInVirtualTime"));
+        assertSays("It does not pass without Heddle either.", verdicts.get("alwaysFails"));
+        assertSays("the difference is probably Heddle's own", verdicts.get("failsInSimulatedTime"));
         assertSays("the test hangs", verdicts.get("hangs"));
         assertSays("the test hangs", verdicts.get("hangsAndIgnoresInterrupts"));
         assertOutcome(Kind.SKIPPED, verdicts.get("isSkipped"));
@@ -143,16 +143,16 @@ class SuiteRunTest {
     @Test
     @ClearSystemProperty(key = "outside")
     void aRejectedTestRunsForRealOnlyIfTheBuildHasNoOtherRun() {
-        System.setProperty("outside", folder.toString());
+        System.setProperty("outside", directory.toString());
         Map<String, TestVerdict> beside = test("Outside", 1, RunControl.NONE);
         assertOutcome(Kind.REJECTED, beside.get("passesOutside"));
-        assertSays("It does not pass on the plain runtime either.", beside.get("fails"));
-        assertFalse(Files.exists(folder.resolve("passes")));
+        assertSays("It does not pass without Heddle either.", beside.get("fails"));
+        assertFalse(Files.exists(directory.resolve("passes")));
 
         Map<String, TestVerdict> instead = judge("Outside", 1);
         assertOutcome(Kind.PASSED, instead.get("passesOutside"));
         assertOutcome(Kind.FAILED, instead.get("failsOutside"));
-        assertSays("on the plain runtime", instead.get("failsOutside"));
+        assertSays("without Heddle", instead.get("failsOutside"));
         assertSays("expected: <1> but was: <0>", instead.get("failsOutside"));
         assertSays("the test has ended its JVM", instead.get("exitsOutside"));
     }
@@ -161,7 +161,7 @@ class SuiteRunTest {
     void assertStatementsCountAndCausesAreShown() {
         Map<String, TestVerdict> verdicts = test("Failures", 1, RunControl.NONE);
         assertSays("AssertionError: the sum is wrong", verdicts.get("asserts"));
-        assertSays("It does not pass on the plain runtime either.", verdicts.get("asserts"));
+        assertSays("It does not pass without Heddle either.", verdicts.get("asserts"));
         assertFalse(String.join("", verdicts.get("asserts").lines()).contains("reflect"));
         assertSays("caused by IllegalStateException: the setting 'port' is missing", verdicts.get("hasACause"));
     }

@@ -58,7 +58,7 @@ class WholeBuildTest {
     private final List<String> notes = new CopyOnWriteArrayList<>();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @AfterAll
     static void closeExecutors() {
@@ -75,7 +75,7 @@ class WholeBuildTest {
 
     private SuiteOptions options(OrderPlan plan, AcceptedFailures known, Schedule... kept) {
         return new SuiteOptions(new TestClasses(TestClassPath.of(getClass()), true), plan, List.of(kept), known,
-                folder.resolve("out"), Path::toString);
+                directory.resolve("out"), Path::toString);
     }
 
     private Map<String, TestVerdict> run(String name, OrderPlan plan, AcceptedFailures known, int jobs) {
@@ -130,7 +130,7 @@ class WholeBuildTest {
     @Test
     void concurrentTestsThatGotNoTimeAreMentioned() throws IOException {
         List<TestVerdict> verdicts = List.copyOf(run("Mixed", new OrderPlan(1, null, 30, 1)).values());
-        String markdown = Files.readString(new RunSummary(verdicts, folder).writeMarkdown(Verdict.PASS));
+        String markdown = Files.readString(new RunSummary(verdicts, directory).writeMarkdown(Verdict.PASS));
 
         assertTrue(notes.toString().contains("the time was used up before 2 concurrent tests ran"), notes::toString);
         assertTrue(markdown.contains("the time was used up before 2 concurrent tests ran"), markdown);
@@ -209,10 +209,10 @@ class WholeBuildTest {
 
     @Test
     void allFailuresOfAClassAreOnDiskBeforeTheFirstIsReported() {
-        File saved = folder.resolve(PACKAGE + "Failures").toFile();
+        File saved = directory.resolve(PACKAGE + "Failures").toFile();
         List<Integer> counts = new ArrayList<>();
         SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), UNTIMED, List.of(), AcceptedFailures.NONE,
-                folder, schedule -> {
+                directory, schedule -> {
                     counts.add(saved.list((directory, name) -> name.endsWith(".schedule")).length);
                     return "the replay command";
                 });
@@ -241,7 +241,7 @@ class WholeBuildTest {
     @Test
     void aKnownFlakyTestIsListedAndDoesNotFail() {
         AcceptedFailures growing = accepted(true);
-        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), folder);
+        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), directory);
 
         Map<String, TestVerdict> verdicts =
                 run("Mixed", new OrderPlan(2, null, 1, OrderPlan.UNTIMED), accepted(false), 1);
@@ -253,7 +253,7 @@ class WholeBuildTest {
     @SetSystemProperty(key = "regression", value = "false")
     void aKnownFlakyTestHidesNoOtherFailure() {
         AcceptedFailures growing = accepted(true);
-        growing.update(List.copyOf(run("Regressing", UNTIMED, growing, 1).values()), folder);
+        growing.update(List.copyOf(run("Regressing", UNTIMED, growing, 1).values()), directory);
         AcceptedFailures known = accepted(false);
         assertEquals(List.of(Set.of("AssertionFailedError at Regressing.pays+4")),
                 known.entries().values().stream().map(AcceptedFailures.Entry::failures).toList());
@@ -283,7 +283,7 @@ class WholeBuildTest {
     void aKnownTestThatFailsInTheFixedOrderStaysKnown() {
         OrderPlan fixed = new OrderPlan(1, null, 1, OrderPlan.UNTIMED);
         AcceptedFailures growing = accepted(true);
-        growing.update(List.copyOf(run("RarelyPasses", fixed, growing, 1).values()), folder);
+        growing.update(List.copyOf(run("RarelyPasses", fixed, growing, 1).values()), directory);
 
         assertEquals(List.of(Kind.KNOWN), run("RarelyPasses", fixed, accepted(false), 1).values()
                 .stream().map(TestVerdict::outcome).toList());
@@ -292,7 +292,7 @@ class WholeBuildTest {
     @Test
     void aKnownTestStaysKnownIfThereIsNoTimeToExplainIt() throws IOException {
         String name = PACKAGE + "RarelyPasses#expectsTheOtherThreadToBeSlow";
-        Files.writeString(folder.resolve("accepted-failures.txt"),
+        Files.writeString(directory.resolve("accepted-failures.txt"),
                 name + "\n  fails with AssertionFailedError at RarelyPasses.expectsTheOtherThreadToBeSlow+3");
         SuiteOptions options = options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), accepted(false));
         TestSelection test = TestSelection.parse(name);
@@ -309,7 +309,7 @@ class WholeBuildTest {
     @Test
     void aKnownTestWhoseOrderPassesIsFixedAndOthersStillFail() throws IOException {
         AcceptedFailures growing = accepted(true);
-        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), folder);
+        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), directory);
         Files.writeString(growing.file(), Files.readString(growing.file()).replace(FLAKY, "joins"));
 
         AcceptedFailures known = accepted(false);
@@ -317,14 +317,14 @@ class WholeBuildTest {
         assertEquals(Kind.FIXED, verdicts.get("joins").outcome());
         assertEquals(Kind.FLAKY, verdicts.get(FLAKY).outcome());
 
-        known.update(List.copyOf(verdicts.values()), folder);
+        known.update(List.copyOf(verdicts.values()), directory);
         assertEquals(Map.of(), accepted(false).entries());
     }
 
     @Test
     void aKnownTestWhoseOrderNoLongerFitsIsNotFixed() throws IOException {
         AcceptedFailures growing = accepted(true);
-        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), folder);
+        growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), directory);
         Files.writeString(growing.file(), Files.readString(growing.file()).replace("Thread-", "Renamed-"));
 
         assertEquals(Kind.KNOWN, run("Mixed", new OrderPlan(1, null, 1, OrderPlan.UNTIMED),
@@ -333,7 +333,7 @@ class WholeBuildTest {
 
     @Test
     void aKnownTestThatAlwaysFailsStillFails() throws IOException {
-        Files.writeString(folder.resolve("accepted-failures.txt"), PACKAGE + "BrokenFixture#" + TestProgress.FIXTURE);
+        Files.writeString(directory.resolve("accepted-failures.txt"), PACKAGE + "BrokenFixture#" + TestProgress.FIXTURE);
 
         assertEquals(Kind.FAILED,
                 run("BrokenFixture", UNTIMED, accepted(false), 1).get(TestProgress.FIXTURE).outcome());
@@ -350,9 +350,9 @@ class WholeBuildTest {
     @Test
     void mergingKeepsTheVerdictsAndNeedsAllParts() throws IOException {
         TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4L, 0.5, true),
-                "fails", List.of("one", "two"), new TestVerdict.Saved(folder.resolve("a.schedule"), null, "replay"));
-        Path first = new ShardResult(0, new Shard(1, 2), List.of(flaky)).write(folder);
-        Path second = new ShardResult(0, new Shard(2, 2), List.of()).write(folder);
+                "fails", List.of("one", "two"), new TestVerdict.Saved(directory.resolve("a.schedule"), null, "replay"));
+        Path first = new ShardResult(0, new Shard(1, 2), List.of(flaky)).write(directory);
+        Path second = new ShardResult(0, new Shard(2, 2), List.of()).write(directory);
 
         assertEquals(List.of(flaky), merged(List.of(first, first, second)));
         assertEquals("the results of 2/2 are missing or incomplete; run those shards with the same tests, and name"
@@ -362,8 +362,8 @@ class WholeBuildTest {
 
     @Test
     void aPartOfAnotherModuleDoesNotReplaceAMissingPart() throws IOException {
-        Path first = new ShardResult(7, new Shard(1, 2), List.of()).write(folder);
-        Path second = new ShardResult(8, new Shard(2, 2), List.of()).write(folder);
+        Path first = new ShardResult(7, new Shard(1, 2), List.of()).write(directory);
+        Path second = new ShardResult(8, new Shard(2, 2), List.of()).write(directory);
 
         assertThrows(UsageException.class, () -> merged(List.of(first, second)));
     }
@@ -385,7 +385,7 @@ class WholeBuildTest {
 
     @Test
     void theProgressIsABarWithTheTimeLeft() {
-        assertEquals("[#####---------------] 214 tests, 1,200 orders, 1 failing, 7:05 left",
+        assertEquals("[#####---------------] 214 tests, 1,200 schedules, 1 failing, 7:05 left",
                 new SuiteProgress(0.25, 214, 1_200, 1, TimeUnit.SECONDS.toNanos(425)).line());
     }
 
@@ -394,6 +394,6 @@ class WholeBuildTest {
     }
 
     private AcceptedFailures accepted(boolean growing) {
-        return AcceptedFailures.read(folder.resolve(AcceptedFailures.FILE_NAME), growing);
+        return AcceptedFailures.read(directory.resolve(AcceptedFailures.FILE_NAME), growing);
     }
 }

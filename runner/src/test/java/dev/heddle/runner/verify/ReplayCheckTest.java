@@ -28,7 +28,7 @@ class ReplayCheckTest {
     private static final Schedule SCHEDULE = new Schedule(Header.of("toy", 4, 7), List.of());
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private int replays;
 
@@ -58,7 +58,7 @@ class ReplayCheckTest {
                 return "";
             }
         };
-        RunFiles files = RunFiles.in(folder, SCHEDULE.header(), note -> {});
+        RunFiles files = RunFiles.in(directory, SCHEDULE.header(), note -> {});
         Path found = files.saveSchedule("found.schedule", "");
         return new ReplayCheck(new RunContext(new RunListener() {}, control(stopped), diverging), null, files)
                 .verify(found, SCHEDULE, "unrepeatable.schedule");
@@ -67,14 +67,14 @@ class ReplayCheckTest {
     @Test
     void aScheduleThatCannotBeReplayedIsRenamed() {
         ReplayCheck.Verified verified = verified(() -> false);
-        assertEquals(folder.resolve("unrepeatable.schedule"), verified.file());
+        assertEquals(directory.resolve("unrepeatable.schedule"), verified.file());
         assertEquals(Status.DIVERGED, verified.result().status());
     }
 
     @Test
     void aReplayThatWasInterruptedProvesNothing() {
         ReplayCheck.Verified verified = verified(() -> replays > 0);
-        assertEquals(folder.resolve("found.schedule"), verified.file());
+        assertEquals(directory.resolve("found.schedule"), verified.file());
         assertEquals(Status.NONE, verified.result().status());
     }
 
@@ -82,13 +82,13 @@ class ReplayCheckTest {
     void noReplayBeginsAfterAnInterruption() {
         ReplayCheck.Verified verified = verified(() -> true);
         assertEquals(0, replays);
-        assertEquals(folder.resolve("found.schedule"), verified.file());
+        assertEquals(directory.resolve("found.schedule"), verified.file());
         assertEquals(Status.NONE, verified.result().status());
     }
 
     @Test
     void theHashesAreRenamedWithTheirSchedule() throws IOException {
-        Path hashes = Files.writeString(folder.resolve("found.hashes"), "hashes");
+        Path hashes = Files.writeString(directory.resolve("found.hashes"), "hashes");
         assertEquals("hashes", Files.readString(SecondHashes.beside(verified(() -> false).file())));
         assertFalse(Files.exists(hashes));
     }

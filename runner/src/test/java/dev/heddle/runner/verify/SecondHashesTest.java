@@ -21,7 +21,7 @@ class SecondHashesTest {
     private static final Schedule SCHEDULE = new Schedule(Header.of("toy", 1, 1), List.of());
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** Returns an execution with a step in each of these seconds. */
     private static ExecutionRecord steps(long... seconds) {
@@ -32,7 +32,7 @@ class SecondHashesTest {
     }
 
     private String difference(Schedule replayed, ExecutionRecord now) throws IOException {
-        Path file = folder.resolve("found.schedule");
+        Path file = directory.resolve("found.schedule");
         Files.writeString(SecondHashes.beside(file), SecondHashes.of(SCHEDULE, steps(1, 5)));
         return SecondHashes.difference(file, replayed, now);
     }

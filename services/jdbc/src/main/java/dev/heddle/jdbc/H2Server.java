@@ -54,7 +54,7 @@ public final class H2Server {
         return ServiceCalls.registered(H2Server.class).filter(one -> address(one.url).equals(address(url))).findFirst();
     }
 
-    /** Returns true if a text is the JDBC URL of a database in the running code's scenario. */
+    /** Returns true if a string is the JDBC URL of a database in the running code's scenario. */
     public static boolean hasDatabase(String url) {
         return url != null && at(url).isPresent();
     }

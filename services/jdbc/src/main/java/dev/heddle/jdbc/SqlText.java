@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The short names of SQL statements in schedules and stories. */
+/** The short names of SQL statements in schedules and explanations. */
 public final class SqlText {
 
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile("(?s)'[^']*'|--[^\\n]*|/\\*.*?\\*/");

@@ -44,7 +44,7 @@ import scala.Option;
 
 /** One process of a broker, which is also a controller. */
 final class BrokerProcess {
-    private static final String FOLDER = "/var/lib/kafka";
+    private static final String DIRECTORY = "/var/lib/kafka";
     private static final String CLUSTER_ID = "HeddleKafkaClusterId0A";
     /** A port that no application gives its brokers. */
     private static final int CONTROLLER_PORT = 793;
@@ -86,7 +86,7 @@ final class BrokerProcess {
         // Kafka does not start in the Turkish locale, which the audit uses.
         Locale.setDefault(Locale.US);
         KafkaConfig config = KafkaConfig.fromProps(settings(index), false);
-        if (!Files.exists(Path.of(FOLDER, "meta.properties"))) {
+        if (!Files.exists(Path.of(DIRECTORY, "meta.properties"))) {
             format(config.nodeId());
         }
         server = new KafkaRaftServer(config, Time.SYSTEM);
@@ -98,9 +98,9 @@ final class BrokerProcess {
     /** Prepares the disk. Kafka does not force these files, but a real disk was prepared long before any fault. */
     private static void format(int nodeId) throws Exception {
         new Formatter().setPrintStream(new PrintStream(OutputStream.nullOutputStream())).setNodeId(nodeId)
-                .setClusterId(CLUSTER_ID).setControllerListenerName("CONTROLLER").addDirectory(FOLDER)
-                .setMetadataLogDirectory(FOLDER).run();
-        for (Path path = Path.of(FOLDER, "bootstrap.checkpoint"); path != null; path = path.getParent()) {
+                .setClusterId(CLUSTER_ID).setControllerListenerName("CONTROLLER").addDirectory(DIRECTORY)
+                .setMetadataLogDirectory(DIRECTORY).run();
+        for (Path path = Path.of(DIRECTORY, "bootstrap.checkpoint"); path != null; path = path.getParent()) {
             try (FileChannel channel = FileChannel.open(path)) {
                 channel.force(true);
             }
@@ -127,9 +127,9 @@ final class BrokerProcess {
                 transaction.state.log.replication.factor=%<s
                 min.insync.replicas=%s
                 transaction.state.log.min.isr=%<s
-                """.formatted(index + 1, FOLDER, voters, all.get(index).getPort(), name(), CONTROLLER_PORT, address,
+                """.formatted(index + 1, DIRECTORY, voters, all.get(index).getPort(), name(), CONTROLLER_PORT, address,
                 replicas, replicas / 2 + 1)));
-        // Otherwise a controller without a leader asks itself for one, in a loop that takes almost no virtual time.
+        // Otherwise a controller without a leader asks itself for one, in a loop that takes almost no simulated time.
         settings.put("controller.quorum.bootstrap.servers", all.stream().filter(other -> other != all.get(index))
                 .map(other -> other.getHostString() + ":" + CONTROLLER_PORT).collect(Collectors.joining(",")));
         if (!layout.tlsHosts().isEmpty()) {

@@ -33,8 +33,8 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /**
- * The clauses of stories for a client's requests to one broker, and for their responses. Routine traffic gets an empty
- * text.
+ * The clauses of explanations for a client's requests to one broker, and for their responses. Routine traffic gets an empty
+ * string.
  */
 final class ProtocolWords {
     private static final int MAX_ITEMS = 4;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
+import dev.heddle.explanationfiles.SavedFinds;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Replayer;
@@ -14,7 +15,6 @@ import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.storyfiles.SavedFinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,8 +71,8 @@ class KafkaTest {
     }
 
     @Test
-    @Tag("story")
-    void aStorySpeaksOfRecordsAndRebalances() throws Exception {
+    @Tag("nightly")
+    void aExplanationSpeaksOfRecordsAndRebalances() throws Exception {
         FINDS.tells("repeats", "fetches \"o1\"", "in a rebalance");
     }
 }

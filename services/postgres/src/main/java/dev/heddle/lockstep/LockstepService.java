@@ -140,7 +140,7 @@ public final class LockstepService {
 
         private void giveUp(RunawayException runaway) {
             kill();
-            refuse(work() + ", and " + runaway.getMessage(), "let the request end by itself, because no virtual time"
+            refuse(work() + ", and " + runaway.getMessage(), "let the request end by itself, because no simulated time"
                     + " passes while a server computes; if it only needs more time, set -D" + Watchdog.PROPERTY
                     + "=60s");
         }

@@ -2,7 +2,7 @@ package dev.heddle.lockstep;
 
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.fuzz.WholeFile;
-import dev.heddle.loading.CacheFolder;
+import dev.heddle.loading.CacheDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ public record PreloadedLibrary(Class<?> owner, String source) {
         }
         Path whole = Files.write(directory.resolve("lockstep.c"), resource(PreloadedLibrary.class, "lockstep.c"));
         Files.write(whole, resource(owner, source), StandardOpenOption.APPEND);
-        Path cached = CacheFolder.library("lockstep-" + UUID.nameUUIDFromBytes(Files.readAllBytes(whole)));
+        Path cached = CacheDirectory.library("lockstep-" + UUID.nameUUIDFromBytes(Files.readAllBytes(whole)));
         if (cached != null && Files.exists(cached) && loadingError(library, Files.readAllBytes(cached)).isEmpty()) {
             return library;
         }

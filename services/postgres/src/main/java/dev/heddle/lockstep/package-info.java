@@ -1,5 +1,5 @@
 /**
- * A server outside the JVM that runs in lockstep with a simulation: one of its processes at a time, in virtual time.
+ * A server outside the JVM that runs in lockstep with a simulation: one of its processes at a time, in simulated time.
  * This package knows no particular server.
  */
 package dev.heddle.lockstep;

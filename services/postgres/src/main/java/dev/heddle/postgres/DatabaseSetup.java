@@ -55,7 +55,7 @@ public record DatabaseSetup(String database, Credentials owner, List<String> scr
                         StandardCharsets.UTF_8);
             } catch (IOException e) {
                 throw new IllegalArgumentException("cannot read the SQL script '" + name + "'; name a resource on the"
-                        + " class path, or a file relative to the working directory", e);
+                        + " classpath, or a file relative to the working directory", e);
             }
         });
     }

@@ -56,7 +56,7 @@ public final class PostgresServer {
     }
 
     /**
-     * Starts the server, or restarts it with the data that it has left. Takes no virtual time.
+     * Starts the server, or restarts it with the data that it has left. Takes no simulated time.
      *
      * @throws HookError if PostgreSQL is missing, or the setup is invalid
      */

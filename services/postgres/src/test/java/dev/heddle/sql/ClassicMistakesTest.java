@@ -2,13 +2,13 @@ package dev.heddle.sql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.explanationfiles.SavedFinds;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.storyfiles.SavedFinds;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

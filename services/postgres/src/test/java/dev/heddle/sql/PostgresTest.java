@@ -90,7 +90,7 @@ class PostgresTest {
     }
 
     @Test
-    void aDriverCancelsAStatementInVirtualTime() {
+    void aDriverCancelsAStatementInSimulatedTime() {
         passes(() -> running(Postgres.at(URL), connection -> {
             PreparedStatement sleep = connection.prepareStatement("SELECT pg_sleep(3600)");
             sleep.setQueryTimeout(60);

@@ -3,6 +3,7 @@ package dev.heddle.sql;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.explanationfiles.SavedFinds;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -11,7 +12,6 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.storyfiles.SavedFinds;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;

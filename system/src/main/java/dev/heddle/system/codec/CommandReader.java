@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Creates the objects that a text describes. */
+/** Creates the objects that a string describes. */
 final class CommandReader {
     private final ClassNames names;
     private final Addresses addresses;

@@ -37,7 +37,7 @@ public final class CommandText {
     }
 
     /**
-     * Returns a copy that checks the classes of the commands that it reads and writes. Without a check, a text can
+     * Returns a copy that checks the classes of the commands that it reads and writes. Without a check, a string can
      * create an object of any class, so it must not come from a schedule.
      *
      * @param classCheck gets each class that is neither a plain value nor fixed by the declaration of a field, and
@@ -95,7 +95,7 @@ public final class CommandText {
         return isPlain(text) ? text : readObject(text, client);
     }
 
-    /** Parses a text that is known not to be an unquoted string. */
+    /** Parses a string that is known not to be an unquoted string. */
     Object readObject(String text, Function<Class<?>, Object> client) {
         return new CommandReader(names, addresses, client, check).read(Expression.parse(text), Object.class);
     }

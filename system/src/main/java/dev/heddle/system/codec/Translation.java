@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Copies values between the classes of a scenario and those of a program with its own class path. A value is written as
+ * Copies values between the classes of a scenario and those of a program with its own classpath. A value is written as
  * the text of a command on one side and read on the other, so both sides need classes with equal names and fields.
  */
 public final class Translation {
@@ -50,7 +50,7 @@ public final class Translation {
         return own != null && own != object.getClass();
     }
 
-    /** Returns true if an object of the program has a text from which it can be built again. */
+    /** Returns true if an object of the program has a string from which it can be built again. */
     public boolean isValue(Object object) {
         try {
             program.write(object);

@@ -106,7 +106,7 @@ final class Values {
                 : value instanceof Long ? value + "L" : value instanceof Float ? value + "f" : null;
     }
 
-    /** Returns the value of a text written by {@link #literal}, or null for other texts. */
+    /** Returns the value of a string written by {@link #literal}, or null for other texts. */
     static Object parseLiteral(String text) {
         if (!NUMBER.matcher(text).matches()) {
             return text.equals("true") ? Boolean.TRUE : text.equals("false") ? Boolean.FALSE : null;

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** The commands that the clients of a scenario send. */
 public final class ClientCommands {
-    /** The end of the text of an answer that does not fit the scenario's class of the same name. */
+    /** The end of the text of a reply that does not fit the scenario's class of the same name. */
     private static final String MISFIT = " (of another version)";
 
     private final List<CommandSource> sources = new ArrayList<>();
@@ -140,9 +140,9 @@ public final class ClientCommands {
     }
 
     /**
-     * Returns the reply that a client gets for an answer of the application.
+     * Returns the reply that a client gets for a reply of the application.
      *
-     * @param translation null unless the answering process has its own class path
+     * @param translation null unless the answering process has its own classpath
      */
     public Reply reply(Object answer, boolean error, Translation translation) {
         if (translation == null) {
@@ -173,7 +173,7 @@ public final class ClientCommands {
 
     private String text(Object answer) {
         if (answer instanceof HttpReply http && commands instanceof DrawnCommands) {
-            // Headers would make each line long, and differ between equal answers.
+            // Headers would make each line long, and differ between equal replies.
             return "HttpReply[status=" + http.status() + ", body=" + CommandText.quote(http.body()) + "]";
         }
         return commands == null
@@ -182,7 +182,7 @@ public final class ClientCommands {
     }
 
     private static HookError misfit(String answer) {
-        return HookError.wrong("the scenario", "reads the answer " + answer + ", which cannot be copied to its own"
+        return HookError.wrong("the scenario", "reads the reply " + answer + ", which cannot be copied to its own"
                 + " class of that name; use answers that are the same in all versions, such as strings or HTTP");
     }
 }

@@ -133,7 +133,7 @@ final class DrawnCommands implements Commands {
         return receiver(text).isEmpty() ? text : CommandText.quote(text);
     }
 
-    /** Returns true if any source names the command's actor on a node. A text does not tell its source. */
+    /** Returns true if any source names the command's actor on a node. A string does not tell its source. */
     @Override
     public boolean sends(String text, String node) {
         return possibleSources(text, node).findAny().isPresent();
@@ -199,7 +199,7 @@ final class DrawnCommands implements Commands {
         return receiver(text).isEmpty() ? text : text.substring(text.indexOf(' ') + 1);
     }
 
-    /** Writes an answer like a command if possible, so that schedules and traces show both in one form. */
+    /** Writes a reply like a command if possible, so that schedules and traces show both in one form. */
     @Override
     public String response(Object message) {
         try {

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * An answer of the application, as properties read it. They get the object itself. A copy is needed only if the
+ * A reply of the application, as properties read it. They get the object itself. A copy is needed only if the
  * application changes the object later, or has another version of its class.
  */
 public abstract sealed class KeptAnswer {
@@ -20,18 +20,18 @@ public abstract sealed class KeptAnswer {
         this.original = original;
     }
 
-    /** Keeps an answer that a client gets now. */
+    /** Keeps a reply that a client gets now. */
     static KeptAnswer of(Object answer, CommandText copies) {
         return SimulatedJvm.withoutEffect(() -> new Own(answer, copies));
     }
 
-    /** Keeps an answer that could not be copied to the scenario's class of the same name. */
+    /** Keeps a reply that could not be copied to the scenario's class of the same name. */
     static KeptAnswer ofOtherVersion(Object answer) {
         return new OfOtherVersion(answer);
     }
 
     /**
-     * Returns the answer of a reply, for a property that takes answers of any class.
+     * Returns the reply of a reply, for a property that takes answers of any class.
      *
      * @throws HookError if a needed copy is impossible
      */
@@ -40,7 +40,7 @@ public abstract sealed class KeptAnswer {
             return end.thrown() != null ? end.thrown() : in(end.result());
         }
         KeptAnswer kept = (KeptAnswer) reply.value();
-        // An error with an exception cannot be copied. A property treats the original as an answer of an unknown class.
+        // An error with an exception cannot be copied. A property treats the original as a reply of an unknown class.
         return reply.error() && kept instanceof OfOtherVersion ? kept.original : kept.as(Object.class);
     }
 
@@ -50,23 +50,23 @@ public abstract sealed class KeptAnswer {
                 || isAbsent(end.result()) : reply.value() instanceof Throwable;
     }
 
-    /** Returns true if the answer has a type, or another version of that type. */
+    /** Returns true if the reply has a type, or another version of that type. */
     public abstract boolean isA(Class<?> type);
 
     /**
-     * Returns the answer as it was given.
+     * Returns the reply as it was given.
      *
      * @throws HookError if a needed copy is impossible
      */
     public abstract <T> T as(Class<T> type);
 
     HookError noCopy(String problem, String remedy) {
-        return HookError.wrong("a property", "reads an answer of the class " + original.getClass().getSimpleName()
+        return HookError.wrong("a property", "reads a reply of the class " + original.getClass().getSimpleName()
                 + ", which " + problem + " and cannot be copied; " + remedy);
     }
 
     private static final class Own extends KeptAnswer {
-        /** The answer's contents when it was given; the answer itself if it is immutable. */
+        /** The reply's contents when it was given; the reply itself if it is immutable. */
         private final Object snapshot;
         private final Supplier<Object> copier;
         private Object copy;
@@ -132,7 +132,7 @@ public abstract sealed class KeptAnswer {
 
         @Override
         public <T> T as(Class<T> type) {
-            throw noCopy("has another class path",
+            throw noCopy("has another classpath",
                     "use answers that are the same in all versions, such as strings or HTTP");
         }
     }

@@ -29,7 +29,7 @@ public final class SessionCalls {
         clients.put(operation, http);
     }
 
-    /** Returns the request or the {@link Query} with a text, or null. */
+    /** Returns the request or the {@link Query} with a string, or null. */
     public Object get(String text) {
         return byText.get(text);
     }

@@ -4,9 +4,9 @@ import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 
 /**
- * The result of a session, as the value of its {@link Reply}. Properties do not get it as an answer.
+ * The result of a session, as the value of its {@link Reply}. Properties do not get it as a reply.
  *
- * @param result an error that the session has ignored, or else the answer to its last call, or null
+ * @param result an error that the session has ignored, or else the reply to its last call, or null
  * @param thrown the exception that has ended the session, or null
  * @param violation null unless that exception is a failure of the application
  */

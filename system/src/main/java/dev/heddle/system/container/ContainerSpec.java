@@ -8,7 +8,7 @@ import java.util.SortedMap;
  *
  * @param ports the port of the host for each published port of the container
  * @param files the contents of the files that are copied or mounted, by their paths in the container; the path of an
- *     empty folder ends with a slash
+ *     empty directory ends with a slash
  */
 public record ContainerSpec(SortedMap<String, String> environment, List<String> command,
         SortedMap<Integer, Integer> ports, SortedMap<String, byte[]> files) {}

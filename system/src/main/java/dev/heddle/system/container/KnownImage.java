@@ -49,6 +49,6 @@ enum KnownImage {
     }
 
     String howToAdd() {
-        return "add the test dependency dev.heddle:heddle-" + id() + ", or add its jar to the class path";
+        return "add the test dependency dev.heddle:heddle-" + id() + ", or add its jar to the classpath";
     }
 }

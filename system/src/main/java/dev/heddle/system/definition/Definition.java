@@ -161,13 +161,13 @@ public final class Definition {
                 .toList();
     }
 
-    /** Returns the length of a fair end, which lasts until the latest deadline of any property. */
-    public Duration fairEnd() {
+    /** Returns the length of a recovery phase, which lasts until the latest deadline of any property. */
+    public Duration recoveryPhase() {
         return Stream.concat(Stream.of(spec.recovery), invariants.stream().map(Invariant::within))
                 .filter(Objects::nonNull).max(Comparator.naturalOrder()).orElseThrow();
     }
 
-    /** Returns the settings of a search. By default, all executions have a fair end if a property has a deadline. */
+    /** Returns the settings of a search. By default, all executions have a recovery phase if a property has a deadline. */
     public Preferences preferences() {
         boolean live = invariants.stream().anyMatch(invariant -> invariant.within() != null);
         Map<String, Double> weights = new TreeMap<>();

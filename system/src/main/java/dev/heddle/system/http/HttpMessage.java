@@ -24,7 +24,7 @@ public record HttpMessage(String firstLine, Map<String, String> headers, byte[] 
         return new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     }
 
-    /** Returns a message with a text as its body. The text counts as JSON if it begins like an object or an array. */
+    /** Returns a message with a string as its body. The text counts as JSON if it begins like an object or an array. */
     public static HttpMessage of(String firstLine, Map<String, String> headers, String body) {
         Map<String, String> all = newHeaders();
         if (!body.isEmpty()) {

@@ -1,2 +1,2 @@
-/** The simulated database of persistent actors. It holds bytes, so that processes of any class path can read it. */
+/** The simulated database of persistent actors. It holds bytes, so that processes of any classpath can read it. */
 package dev.heddle.system.journal;

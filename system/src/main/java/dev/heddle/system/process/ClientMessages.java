@@ -13,7 +13,7 @@ import dev.heddle.system.definition.Definition;
 public final class ClientMessages {
     private final Definition scenario;
     private final Node node;
-    /** Null if the process has the scenario's class path. */
+    /** Null if the process has the scenario's classpath. */
     private final Translation translation;
 
     public ClientMessages(Definition scenario, SimulatedProcess process) {
@@ -22,7 +22,7 @@ public final class ClientMessages {
         translation = scenario.translation(process.loader());
     }
 
-    /** Returns the message for a command, with the address of the client that gets its answer. */
+    /** Returns the message for a command, with the address of the client that gets its reply. */
     public Object message(ArrivedCommand command, Client client) {
         if (translation == null) {
             return command.contents().apply(client);
@@ -33,11 +33,11 @@ public final class ClientMessages {
         } catch (IllegalArgumentException e) {
             throw HookError.wrong("the command " + command.arrived().text(), "does not fit the classes of "
                     + (node.version() == AppVersion.ONLY ? "the program" : node.version().words()) + " on "
-                    + node.name() + " (" + e.getMessage() + "); send only commands that both class paths have");
+                    + node.name() + " (" + e.getMessage() + "); send only commands that both classpaths have");
         }
     }
 
-    /** Returns the reply that a client gets for an answer; see {@link Reply#error}. */
+    /** Returns the reply that a client gets for a reply; see {@link Reply#error}. */
     public Reply reply(Object answer, boolean error) {
         return scenario.clientCommands().reply(answer, error, translation);
     }

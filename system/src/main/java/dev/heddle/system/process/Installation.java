@@ -5,10 +5,10 @@ import dev.heddle.harness.world.World;
 import java.util.function.Function;
 
 /**
- * A class path from which processes start.
+ * A classpath from which processes start.
  *
- * @param plugin creates the part of the class path's actor library that its processes share
- * @param main the main method of a program, or null for the scenario's class path
+ * @param plugin creates the part of the classpath's actor library that its processes share
+ * @param main the main method of a program, or null for the scenario's classpath
  */
 public record Installation(
         ClassLoader loader, Function<World, Deployment> plugin, ApplicationMain.WithArguments main) {}

@@ -31,7 +31,7 @@ final class MainThread {
     /** The number of lines of the application's log that are shown if its start fails. */
     private static final int OUTPUT_LINES = 5;
 
-    /** The virtual time after which a main method counts as running, and no longer as starting. */
+    /** The simulated time after which a main method counts as running, and no longer as starting. */
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ProcessHost host;

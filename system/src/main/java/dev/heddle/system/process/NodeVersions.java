@@ -3,7 +3,7 @@ package dev.heddle.system.process;
 import dev.heddle.harness.host.AppVersion;
 
 /**
- * The class paths of one node.
+ * The classpaths of one node.
  *
  * @param old the version before the upgrade, or null if the node has only one
  */

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The evidence of whether one process has come up. An answer that is not an error proves that it has. Without one, the
+ * The evidence of whether one process has come up. A reply that is not an error proves that it has. Without one, the
  * process counts as up unless it shows a sign of a failed start.
  */
 final class ProcessHealth {
-    /** The virtual time in which a node joins a cluster with default settings, with a wide margin. */
+    /** The simulated time in which a node joins a cluster with default settings, with a wide margin. */
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_QUOTED = 200;
 
@@ -80,7 +80,7 @@ final class ProcessHealth {
         }
     }
 
-    /** Returns the virtual time from the call of the main method until now, or until the process ended. */
+    /** Returns the simulated time from the call of the main method until now, or until the process ended. */
     long ageNanos() {
         return (endedByItself() ? endedNanos : world.nowNanos()) - launchedNanos;
     }
@@ -114,7 +114,7 @@ final class ProcessHealth {
     }
 
     private boolean hadTimeToJoin() {
-        long calmSinceNanos = Math.max(world.cluster().lastFaultNanos(), world.fairEnd().begunNanos());
+        long calmSinceNanos = Math.max(world.cluster().lastFaultNanos(), world.recoveryPhase().begunNanos());
         return world.faultFree() || world.network().cuts() == 0 && world.upCount() == world.size()
                 && world.nowNanos() - calmSinceNanos > JOIN_NANOS;
     }

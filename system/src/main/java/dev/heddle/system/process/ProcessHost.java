@@ -161,7 +161,7 @@ public final class ProcessHost implements NodeProcess {
         });
     }
 
-    /** Runs an action of the environment after some virtual time, unless the node has crashed by then. */
+    /** Runs an action of the environment after some simulated time, unless the node has crashed by then. */
     public void later(String name, long nanos, Runnable action) {
         world.port().arm(new EnvironmentTimer(process.node(), name, world.nowNanos() + nanos, action));
     }

@@ -46,7 +46,7 @@ public final class ProcessSystem extends ScenarioSystem {
     /** The time for which the next process of each node has to wait. */
     private final long[] pauseNanos;
 
-    /** @param installations the class paths of each node */
+    /** @param installations the classpaths of each node */
     public ProcessSystem(DefinedScenario scenario, World world, List<NodeVersions> installations) {
         super(scenario, world);
         if (!world.simulated() || world.udp()) {

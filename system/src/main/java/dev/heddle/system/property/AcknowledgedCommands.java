@@ -11,7 +11,7 @@ import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.workload.Workload;
-import dev.heddle.invariants.FairEndMonitor;
+import dev.heddle.invariants.RecoveryPhaseMonitor;
 import dev.heddle.system.command.ClientCommands;
 import dev.heddle.system.command.KeptAnswer;
 import dev.heddle.system.definition.Definition;
@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The invariant that acknowledged commands survive. During the fair end, clients read back the effect of each
+ * The invariant that acknowledged commands survive. During the recovery phase, clients read back the effect of each
  * acknowledged command, like the final reads of a Jepsen test.
  */
 record AcknowledgedCommands(Definition scenario,
@@ -41,7 +41,7 @@ record AcknowledgedCommands(Definition scenario,
 
     @Override
     public String needs() {
-        return "an execution with a complete fair end, and an answer for which the scenario returns a ReadBack";
+        return "an execution with a complete recovery phase, and a reply for which the scenario returns a ReadBack";
     }
 
     /** An acknowledged command whose effect no query of this round has shown yet. */
@@ -55,7 +55,7 @@ record AcknowledgedCommands(Definition scenario,
         String lastAnswer;
     }
 
-    private final class Reader implements FairEndMonitor {
+    private final class Reader implements RecoveryPhaseMonitor {
         /** The commands of the workload, by operation. */
         private final Map<Integer, ClientEvent> commands = new HashMap<>();
         private final List<Unconfirmed> acknowledged = new ArrayList<>();
@@ -67,7 +67,7 @@ record AcknowledgedCommands(Definition scenario,
 
         @Override
         public boolean isOwedBy(Cluster cluster) {
-            return cluster.startedBeforeCommands() && FairEndMonitor.super.isOwedBy(cluster);
+            return cluster.startedBeforeCommands() && RecoveryPhaseMonitor.super.isOwedBy(cluster);
         }
 
         @Override
@@ -108,7 +108,7 @@ record AcknowledgedCommands(Definition scenario,
         private Violation violation(Unconfirmed lost) {
             return Violation.of(id(), List.of(), Clause.of("%s sent %s and got %s, but in the end %s got %s",
                     lost.command.client(), lost.command.text(), lost.acknowledgement, lost.query.text(),
-                    lost.lastAnswer == null ? Clause.of("no answer") : lost.lastAnswer));
+                    lost.lastAnswer == null ? Clause.of("no reply") : lost.lastAnswer));
         }
 
         private List<Unconfirmed> unconfirmed(Cluster cluster) {

@@ -10,7 +10,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.workload.Workload;
-import dev.heddle.invariants.FairEndMonitor;
+import dev.heddle.invariants.RecoveryPhaseMonitor;
 import dev.heddle.system.command.SessionCalls;
 import dev.heddle.system.definition.Definition;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /**
  * The invariant of {@link Property#staysAvailable}.
  *
- * @param serves accepts the answers that count
+ * @param serves accepts the replies that count
  */
 record Availability(Definition scenario, Duration limit,
         Predicate<ClientEvent.Answered> serves) implements Invariant {
@@ -44,23 +44,23 @@ record Availability(Definition scenario, Duration limit,
 
     @Override
     public String needs() {
-        return "a singleton that has started, or a command in an execution with a complete fair end";
+        return "a singleton that has started, or a command in an execution with a complete recovery phase";
     }
 
-    private final class AvailabilityMonitor implements FairEndMonitor {
+    private final class AvailabilityMonitor implements RecoveryPhaseMonitor {
         /** The first command with each text. */
         private final Map<String, ClientEvent> commands = new LinkedHashMap<>();
-        /** The commands of which no repetition has been answered in the fair end of this round. */
+        /** The commands of which no repetition has been answered in the recovery phase of this round. */
         private final Map<String, ClientEvent> unconfirmed = new LinkedHashMap<>();
         /** The texts of these repetitions, by operation. */
         private final Map<Integer, String> repetitions = new HashMap<>();
         /** The time at which each singleton was last seen running. */
         private final Map<String, Long> singletons = new TreeMap<>();
-        /** The last answer that did not count, by the text of the repeated command. */
+        /** The last reply that did not count, by the text of the repeated command. */
         private final Map<String, String> errors = new HashMap<>();
 
-        private final FairEndMonitor reader =
-                scenario.readBacks == null ? null : (FairEndMonitor) scenario.readBacks.newMonitor();
+        private final RecoveryPhaseMonitor reader =
+                scenario.readBacks == null ? null : (RecoveryPhaseMonitor) scenario.readBacks.newMonitor();
         private boolean confirmed;
         private long calmSinceNanos;
         private long checkedNanos;
@@ -126,7 +126,7 @@ record Availability(Definition scenario, Duration limit,
             return scenario.clientCommands().calls().get(event.text()) instanceof SessionCalls.Query;
         }
 
-        /** @param command the text of a repetition, or null if the answer belongs to another command */
+        /** @param command the text of a repetition, or null if the reply belongs to another command */
         private void answered(String command, ClientEvent.Answered answer) {
             if (command != null && serves.test(answer)) {
                 unconfirmed.remove(command);
@@ -182,7 +182,7 @@ record Availability(Definition scenario, Duration limit,
                         error == null ? Clause.of("it still waits") : Clause.of("its result is %s", error));
             }
             return error == null ? Clause.of("no node answers %s in the end", command.text())
-                    : Clause.of("no node serves %s in the end; the last answer is %s", command.text(), error);
+                    : Clause.of("no node serves %s in the end; the last reply is %s", command.text(), error);
         }
     }
 }

@@ -33,7 +33,7 @@ record ClientAssertions() implements Invariant {
     private static final class SessionMonitor implements EventMonitor {
         /** For each client, the number of its open sessions minus the number of those that have ended. */
         private final Map<String, Integer> excess = new TreeMap<>();
-        /** The operations that are counted. The sessions of a fair end are queries of other properties. */
+        /** The operations that are counted. The sessions of a recovery phase are queries of other properties. */
         private final BitSet counted = new BitSet();
         private int seen;
         private boolean completed;
@@ -42,7 +42,7 @@ record ClientAssertions() implements Invariant {
         public Violation afterStep(Cluster cluster, int acted) {
             for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
                 ClientEvent event = events.get(seen);
-                if (event.begins(ClientEvent.Role.SESSION) && !cluster.isInFairEnd()) {
+                if (event.begins(ClientEvent.Role.SESSION) && !cluster.isInRecoveryPhase()) {
                     counted.set(event.operation());
                     excess.merge(cluster.name(event.node()), 1, Integer::sum);
                 } else if (event instanceof ClientEvent.Answered answer

@@ -16,7 +16,7 @@ public interface DefinedProperty extends Property {
         return (DefinedProperty) scenario -> invariant;
     }
 
-    /** Returns a property with a deadline, for which executions get a fair end. */
+    /** Returns a property with a deadline, for which executions get a recovery phase. */
     static Property within(Duration deadline, DefinedProperty property) {
         return new PropertySpec.Within(deadline, property);
     }

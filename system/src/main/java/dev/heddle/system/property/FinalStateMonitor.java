@@ -5,7 +5,7 @@ import dev.heddle.api.States;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.ReadValue;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.invariants.FairEndMonitor;
+import dev.heddle.invariants.RecoveryPhaseMonitor;
 import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.system.definition.Definition;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Checks a {@link Scenario#eventually} property. Reading a node whose actor has stopped violates the property. */
-public final class FinalStateMonitor implements FairEndMonitor {
+public final class FinalStateMonitor implements RecoveryPhaseMonitor {
     private final String id;
     private final Definition scenario;
     private final Supplier<Predicate<States>> fresh;

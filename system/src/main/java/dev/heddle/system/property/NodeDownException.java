@@ -13,7 +13,7 @@ public final class NodeDownException extends RuntimeException {
         this(List.of(node), "the actor of " + node + " has stopped");
     }
 
-    /** @param detail the text of the violation if the state is still unavailable after the fair end */
+    /** @param detail the text of the violation if the state is still unavailable after the recovery phase */
     public NodeDownException(List<String> nodes, String detail) {
         super(detail, null, false, false);
         this.nodes = nodes;

@@ -194,7 +194,7 @@ public final class ReadStates implements States {
         };
     }
 
-    /** Returns the translation for an object of a program with its own class path, or null for other objects. */
+    /** Returns the translation for an object of a program with its own classpath, or null for other objects. */
     private Translation translation(Object object) {
         return object == null ? null : scenario.translation(object.getClass().getClassLoader());
     }
@@ -206,8 +206,8 @@ public final class ReadStates implements States {
             });
         } catch (IllegalArgumentException e) {
             throw HookError.wrong("a property", "reads the " + state.getClass().getSimpleName() + " on " + node
-                    + ", which has another class path and cannot be copied (" + e.getMessage()
-                    + "); only count such actors, or check the answers to clients");
+                    + ", which has another classpath and cannot be copied (" + e.getMessage()
+                    + "); only count such actors, or check the replies to clients");
         }
     }
 

@@ -6,14 +6,14 @@ import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.function.Consumer;
 
-/** A message between a node and an external service: an answer on its way, or a request to a database. */
+/** A message between a node and an external service: a reply on its way, or a request to a database. */
 public final class ServiceExchange extends Task {
     private final SimulatedProcess process;
     private final String text;
     private final Runnable arrives;
     private final Consumer<Throwable> fails;
 
-    /** @param fails ends the call with an exception instead of the answer */
+    /** @param fails ends the call with an exception instead of the reply */
     public ServiceExchange(
             SimulatedProcess process, Endpoint caller, String text, Runnable arrives, Consumer<Throwable> fails) {
         super(caller);

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 
 /** A JVM whose main thread runs tests. Each execution has a new process, with new static fields. */
 final class TestSystem implements TargetSystem {
-    /** The virtual time after which a test counts as hanging. */
+    /** The simulated time after which a test counts as hanging. */
     private static final long PATIENCE_MINUTES = 10;
     private static final int MAX_REMEMBERED = 1_000;
 
@@ -205,7 +205,7 @@ final class TestSystem implements TargetSystem {
             end(false);
         } else {
             Throwable where = whereMainWaits(
-                    "the test hangs: it still waits after " + PATIENCE_MINUTES + " minutes of virtual time");
+                    "the test hangs: it still waits after " + PATIENCE_MINUTES + " minutes of simulated time");
             progress.hangs(where);
             noteFailure(where);
             interrupted = true;

@@ -28,9 +28,9 @@ class PropertyCompilerTest {
     }
 
     @Test
-    void theFairEndLastsUntilTheLatestDeadline() {
+    void theRecoveryPhaseLastsUntilTheLatestDeadline() {
         scenario.recoversWithin(Duration.ofSeconds(5)).eventually("done", Duration.ofSeconds(9), states -> true);
-        assertEquals(Duration.ofSeconds(9), defined().fairEnd());
+        assertEquals(Duration.ofSeconds(9), defined().recoveryPhase());
     }
 
     @Test

@@ -69,7 +69,7 @@ final class AuditCommand extends Subcommand {
                 ? environment().open(asked, configuration.classPath(), values)
                 : environment().open(asked, configuration.classPath())) {
             Header header = opened.header();
-            AuditPlan plan = new AuditPlan(opened, schedule, search.campaign(opened), executions);
+            AuditPlan plan = new AuditPlan(opened, schedule, search.search(opened), executions);
             status().begins(record == null ? "recording and comparing executions" : "recording executions");
             if (record != null) {
                 return recordOnly(plan);

@@ -28,9 +28,9 @@ final class CommandTree implements Runnable {
         "  heddle fuzz raft --bug raft-45",
         "      Find and explain a bug in the bundled Raft.",
         "  heddle test --classpath 'target/test-classes:target/classes:lib/*'",
-        "      Run your existing tests in many orders, and explain the flaky ones.",
+        "      Run your existing tests in many schedules, and explain the flaky ones.",
         "  heddle init",
-        "      Write a first scenario for the application in this folder.",
+        "      Write a first scenario for the application in this directory.",
         ""};
     /** The subcommands by their names, in the order of the help. */
     private static final Map<String, Supplier<Object>> COMMANDS = new LinkedHashMap<>();

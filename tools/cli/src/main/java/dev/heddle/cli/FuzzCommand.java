@@ -40,7 +40,7 @@ final class FuzzCommand extends Subcommand {
     @Mixin
     private DistributionOptions distribution;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs).")
+    @Option(names = "--out", paramLabel = "DIR", description = "The directory for the run's files (default: runs).")
     private String out = "runs";
 
     @Option(names = "--as-test", hidden = true, description = "Judge the search as a test case.")
@@ -109,7 +109,7 @@ final class FuzzCommand extends Subcommand {
                 .toList();
     }
 
-    /** Prints a find at once, with the command that replays it: minimizing takes a while. */
+    /** Prints a failure at once, with the command that replays it: minimizing takes a while. */
     private void tell(ScenarioFailure find) {
         if (!output().quiet() && find.error() == null) {
             FuzzReport.lines(find).forEach(output()::line);
@@ -124,18 +124,18 @@ final class FuzzCommand extends Subcommand {
 
     private void report(FuzzReport report, SearchJudge judge, RunFiles files) {
         FuzzResult result = report.result();
-        Path campaign = new ScenarioSummary(result).saveIn(files);
-        CaseResult asCase = asTest && !report.interrupted() ? judge.judge(campaign) : null;
-        Json json = report.json().putIfPresent("case", asCase).put("campaign", campaign);
+        Path search = new ScenarioSummary(result).saveIn(files);
+        CaseResult asCase = asTest && !report.interrupted() ? judge.judge(search) : null;
+        Json json = report.json().putIfPresent("case", asCase).put("search", search);
         files.save(SUMMARY, json + "\n");
         if (isMergedLater() && !report.interrupted()) {
             output().remark(distribution.saveShard(result, settings(), classPath(), files));
         }
         (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
-        if (campaign != null && result.finds().isEmpty()) {
-            output().detail(new ScenarioSummary(result).pointer(campaign));
-        } else if (campaign != null && settings().get(Settings.KEEP_GOING)) {
-            output().detail("all finds are in " + FuzzReport.text(campaign));
+        if (search != null && result.finds().isEmpty()) {
+            output().detail(new ScenarioSummary(result).pointer(search));
+        } else if (search != null && settings().get(Settings.KEEP_GOING)) {
+            output().detail("all failures are in " + FuzzReport.text(search));
         }
         report.errors().forEach(output()::remark);
         result.primary().filter(find -> find.schedule() != null && find.error() == null).ifPresent(find -> {

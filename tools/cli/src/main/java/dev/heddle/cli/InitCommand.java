@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code heddle init}: writes a first scenario, and prints the commands that run it. */
-@Command(name = "init", description = "Write a first scenario for the main method of the project in this folder.")
+@Command(name = "init", description = "Write a first scenario for the main method of the project in this directory.")
 final class InitCommand extends Subcommand {
     @Parameters(paramLabel = "MAIN", arity = "0..1", description = "The main class, if the project has several.")
     private String main;

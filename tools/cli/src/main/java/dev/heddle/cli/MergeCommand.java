@@ -24,12 +24,12 @@ import picocli.CommandLine.Parameters;
  * {@code heddle merge}: combines the results of {@code fuzz --shard}. Runs {@code fuzz} on the failing executions only,
  * which gives the result of a single-machine run. For {@code test}, it sums up the verdicts of shards and modules.
  *
- * <p>The results are not trusted: the class path and all other files come from the command line only.
+ * <p>The results are not trusted: the classpath and all other files come from the command line only.
  */
 @Command(name = "merge", description = "Combine the results of 'fuzz --shard' or 'test' into one report.")
 final class MergeCommand extends Subcommand {
-    @Parameters(paramLabel = "FOLDER", arity = "1..*", description = "Folders with the results of all shards.")
-    private List<Path> folders;
+    @Parameters(paramLabel = "DIRECTORY", arity = "1..*", description = "Directories with the results of all shards.")
+    private List<Path> directories;
 
     @Mixin
     private ClassPathOption classPath;
@@ -37,7 +37,7 @@ final class MergeCommand extends Subcommand {
     @Option(names = "--config", paramLabel = "FILE", description = "The file that 'fuzz' was given with --config.")
     private Path config;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The folder for the result's files (default: runs).")
+    @Option(names = "--out", paramLabel = "DIR", description = "The directory for the result's files (default: runs).")
     private String out = "runs";
 
     @Option(names = "--partial", hidden = true,
@@ -51,10 +51,10 @@ final class MergeCommand extends Subcommand {
     @Override
     public Integer call() {
         RunSummary.deleteSummary(Path.of(out));
-        List<Path> files = folders.stream().flatMap(folder -> resultFiles(folder).stream()).distinct().toList();
+        List<Path> files = directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct().toList();
         if (files.isEmpty()) {
-            throw new UsageException("there is no result of 'fuzz --shard' or 'test' in " + folders.get(0)
-                    + "; give the folders that were passed to --out, or target/heddle/test of each module");
+            throw new UsageException("there is no result of 'fuzz --shard' or 'test' in " + directories.get(0)
+                    + "; give the directories that were passed to --out, or target/heddle/test of each module");
         }
         MergedResults merged = MergedResults.read(files);
         ShardResult.Search search = merged.results().get(0).search();
@@ -84,18 +84,18 @@ final class MergeCommand extends Subcommand {
                 result -> result);
     }
 
-    private static List<Path> resultFiles(Path folder) {
-        try (Stream<Path> all = Files.walk(folder)) {
+    private static List<Path> resultFiles(Path directory) {
+        try (Stream<Path> all = Files.walk(directory)) {
             List<Path> files = all.sorted().toList();
             // With --out among the results, a link would redirect what is written.
-            files.stream().filter(file -> !file.equals(folder) && Files.isSymbolicLink(file)).findFirst()
+            files.stream().filter(file -> !file.equals(directory) && Files.isSymbolicLink(file)).findFirst()
                     .ifPresent(link -> {
                         throw new UsageException(
                                 link + " is a symbolic link, which no result of Heddle contains; remove it");
                     });
             return files.stream().filter(file -> ShardResult.isName(String.valueOf(file.getFileName()))).toList();
         } catch (IOException e) {
-            throw new UsageException("cannot read " + folder + ": " + FileErrors.words(e), e);
+            throw new UsageException("cannot read " + directory + ": " + FileErrors.words(e), e);
         }
     }
 }

@@ -38,7 +38,7 @@ final class MinimizeCommand extends Subcommand {
     @Mixin
     private ClassPathOption classPath;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs).")
+    @Option(names = "--out", paramLabel = "DIR", description = "The directory for the run's files (default: runs).")
     private String out = "runs";
 
     MinimizeCommand() {
@@ -64,7 +64,7 @@ final class MinimizeCommand extends Subcommand {
                     .run(new Schedule(header, schedule.events()), source.origin(), 0);
             Explainer.Shown found = new Explainer.Shown("found", schedule, Path.of(file));
             Path page = !result.replayable() ? null : new Explainer(context, resolved, files)
-                    .savePage(Explainer.PAGE, List.of(result.shown(), found), result.story(), null);
+                    .savePage(Explainer.PAGE, List.of(result.shown(), found), result.explanation(), null);
             return report(result, page, context.verifier());
         } catch (UsageException e) {
             throw e.about(file);
@@ -91,7 +91,7 @@ final class MinimizeCommand extends Subcommand {
         return JsonParts.result(exit, report.message())
                 .put("schedule", file)
                 .put("violation", minimized == null ? null : JsonParts.violation(minimized.execution().violation()))
-                .put("story", result.story().lines())
+                .put("explanation", result.explanation().lines())
                 .put("rejected", report.rejection())
                 .put("found",
                         minimized == null ? null : JsonParts.size(minimized.start().schedule()).put("schedule", file))

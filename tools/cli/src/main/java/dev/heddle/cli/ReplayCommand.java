@@ -9,7 +9,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.TraceFormatter;
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
@@ -53,8 +53,8 @@ final class ReplayCommand extends Subcommand {
     @Option(names = "--trace", paramLabel = "FILE", description = "Write an explanation and all steps to a file.")
     private String trace;
 
-    @Option(names = "--no-story", description = "Do not explain a violation, which takes further replays.")
-    private boolean noStory;
+    @Option(names = {"--no-explanation", "--no-story"}, description = "Do not explain a violation, which takes further replays.")
+    private boolean noExplanation;
 
     @Option(names = "--verifying", hidden = true, description = "Report a replay that exceeds a limit as an error.")
     private boolean verifying;
@@ -94,7 +94,7 @@ final class ReplayCommand extends Subcommand {
         }
         ReplayVerdict deciding = verdicts.stream().min(Comparator.comparingInt(v -> ExitCode.rank(v.exit()))).get();
         output().result(JsonParts.result(deciding.exit(), deciding.message())
-                .put("story", deciding.story().lines())
+                .put("explanation", deciding.explanation().lines())
                 .put("notCovered", deciding.result() == null ? List.of() : deciding.result().caveats().notCovered())
                 .put("schedules", verdicts.stream().map(ReplayVerdict::json).toList()));
         return deciding.exit();
@@ -147,14 +147,14 @@ final class ReplayCommand extends Subcommand {
                 // The limit depends on the machine, so it says nothing against the violation.
                 return ReplayVerdict.failed(file, ExitCode.INTERNAL, end.uncontrolled().what());
             }
-            Story story = noStory ? Story.NONE : result.story(resolved);
+            Explanation explanation = noExplanation ? Explanation.NONE : result.explanation(resolved);
             if (trace != null && result.record() != null) {
-                writeTrace(TraceFormatter.text(header, story.lines(), result.record()));
+                writeTrace(TraceFormatter.text(header, explanation.lines(), result.record()));
             }
             String difference = compared && result.record() != null
                     ? SecondHashes.difference(Path.of(file), source.schedule(), result.record())
                     : null;
-            return difference == null ? ReplayVerdict.of(source, result).with(story)
+            return difference == null ? ReplayVerdict.of(source, result).with(explanation)
                     : ReplayVerdict.of(source, result, ExitCode.DIVERGED, difference);
         } catch (UsageException e) {
             throw e.about(file);

@@ -68,7 +68,7 @@ final class SuiteConclusion {
                 .put("schedule", verdict.files() == null ? null : verdict.files().schedule())
                 .put("report", verdict.files() == null ? null : verdict.files().page())
                 .put("message", verdict.message())
-                .put("story", verdict.files() == null ? List.of() : verdict.details())
+                .put("explanation", verdict.files() == null ? List.of() : verdict.details())
                 .put("details", verdict.explanation());
     }
 }

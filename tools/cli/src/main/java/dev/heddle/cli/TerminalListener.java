@@ -1,6 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.StatusDisplay;
 import java.util.List;
@@ -24,7 +24,7 @@ record TerminalListener(Output output, StatusDisplay status) implements RunListe
     }
 
     @Override
-    public void explained(Story story) {
-        Stream.of(List.of(""), story.lines(), List.of("")).flatMap(List::stream).forEach(output::detail);
+    public void explained(Explanation explanation) {
+        Stream.of(List.of(""), explanation.lines(), List.of("")).flatMap(List::stream).forEach(output::detail);
     }
 }

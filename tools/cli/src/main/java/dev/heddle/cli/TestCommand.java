@@ -31,8 +31,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code heddle test}: runs existing tests in many orders. */
-@Command(name = "test", description = "Run your existing tests in many orders, and explain those that are flaky.")
+/** {@code heddle test}: runs existing tests in many schedules. */
+@Command(name = "test", description = "Run your existing tests in many schedules, and explain those that are flaky.")
 final class TestCommand extends Subcommand {
     @Parameters(
             paramLabel = "CLASS[#METHOD]",
@@ -48,13 +48,13 @@ final class TestCommand extends Subcommand {
     @Option(
             names = "--scan",
             paramLabel = "JAR",
-            description = "Look for tests only in this jar or folder of the class path; repeatable.")
+            description = "Look for tests only in this jar or directory of the classpath; repeatable.")
     private List<Path> scanned = new ArrayList<>();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The folder for the run's files (default: runs/test).")
+    @Option(names = "--out", paramLabel = "DIR", description = "The directory for the run's files (default: runs/test).")
     private Path out = Path.of("runs", "test");
 
-    @Option(names = "--reports", paramLabel = "DIR", description = "The folder for JUnit XML (default: --out).")
+    @Option(names = "--reports", paramLabel = "DIR", description = "The directory for JUnit XML (default: --out).")
     private Path reports;
 
     @Option(names = "--selected", hidden = true, description = "A file with the tests that a build tool has selected.")
@@ -81,7 +81,7 @@ final class TestCommand extends Subcommand {
         }
         List<Path> paths = classPath.paths();
         if (paths.isEmpty()) {
-            throw new UsageException("missing --classpath; name the folders and jars of the tests and their libraries");
+            throw new UsageException("missing --classpath; name the directories and jars of the tests and their libraries");
         }
         SuiteOptions options = options(paths);
         List<TestSelection> all = replays ? List.of(SuiteOptions.subject(options.kept().get(0)))
@@ -148,7 +148,7 @@ final class TestCommand extends Subcommand {
         List<TestSelection> found = new TestDiscovery(paths, scanned.isEmpty() ? paths : scanned).find(names, excluded);
         if (found.isEmpty()) {
             throw new UsageException("no tests were found" + (names.isEmpty() ? "" : " in " + String.join(", ", names))
-                    + "; compile them, and put them on the class path with their framework");
+                    + "; compile them, and put them on the classpath with their framework");
         }
         return found;
     }

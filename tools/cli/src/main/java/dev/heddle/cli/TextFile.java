@@ -15,14 +15,14 @@ final class TextFile {
 
     private TextFile() {}
 
-    /** Rejects an output path that is invalid, a folder, or the input schedule. */
+    /** Rejects an output path that is invalid, a directory, or the input schedule. */
     static void check(String option, String name, String schedule) {
         if (name.isEmpty()) {
             throw new UsageException(option + " is empty; name a file with " + option + " FILE");
         }
         try {
             if (Files.isDirectory(Path.of(name))) {
-                throw new UsageException(option + ": '" + name + "' is a folder; name a file, such as "
+                throw new UsageException(option + ": '" + name + "' is a directory; name a file, such as "
                         + Path.of(name).resolve("FILE"));
             } else if (Path.of(name).normalize().equals(Path.of(schedule).normalize())) {
                 throw new UsageException(option + " would replace the schedule '" + name + "'; name another file");

@@ -72,16 +72,16 @@ class ApiJarsTest {
 
     @ParameterizedTest
     @CsvSource({"akka, aspects/akka/target/newest", "pekko, aspects/pekko/target/newest"})
-    void areEnoughToCompileAClusterScenario(String library, String jars, @TempDir Path folder) throws IOException {
+    void areEnoughToCompileAClusterScenario(String library, String jars, @TempDir Path directory) throws IOException {
         List<String> classPath = new ArrayList<>(apiJars(library).stream().map(Path::toString).toList());
         try (Stream<Path> files = Files.list(SourceTree.root().resolve(jars))) {
             files.map(Path::toString).forEach(classPath::add);
         }
-        Path source = Files.writeString(folder.resolve("Survives.java"), SCENARIO.formatted(library));
+        Path source = Files.writeString(directory.resolve("Survives.java"), SCENARIO.formatted(library));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
         int exit = ToolProvider.getSystemJavaCompiler().run(null, null, errors, "-proc:none",
-                "-cp", String.join(File.pathSeparator, classPath), "-d", folder.toString(), source.toString());
+                "-cp", String.join(File.pathSeparator, classPath), "-d", directory.toString(), source.toString());
 
         assertEquals(0, exit, errors.toString());
     }

@@ -13,25 +13,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** docs/ARCHITECTURE.md names only types and folders that exist. */
+/** docs/ARCHITECTURE.md names only types and directories that exist. */
 class ArchitectureDocumentTest {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final Pattern TYPE = Pattern.compile("[A-Z][a-z][A-Za-z0-9]*");
-    private static final Pattern FOLDER = Pattern.compile("[a-z][A-Za-z0-9/_-]*/");
+    private static final Pattern DIRECTORY = Pattern.compile("[a-z][A-Za-z0-9/_-]*/");
     private static final int FEWEST_NAMES = 20;
 
     @Test
-    void everyTypeAndFolderItNamesExists() {
+    void everyTypeAndDirectoryItNamesExists() {
         Set<String> types = SourceTree.sources().stream()
                 .map(f -> f.getFileName().toString().replaceFirst("\\.[a-z]+$", ""))
                 .collect(Collectors.toSet());
         List<String> gone = new ArrayList<>();
         int checked = 0;
         for (String name : names()) {
-            boolean folder = FOLDER.matcher(name).matches();
-            if (folder || TYPE.matcher(name).matches()) {
+            boolean directory = DIRECTORY.matcher(name).matches();
+            if (directory || TYPE.matcher(name).matches()) {
                 checked++;
-                if (folder ? !Files.isDirectory(SourceTree.root().resolve(name)) : !types.contains(name)) {
+                if (directory ? !Files.isDirectory(SourceTree.root().resolve(name)) : !types.contains(name)) {
                     gone.add(name);
                 }
             }

@@ -22,7 +22,7 @@ class BannedCallsTest {
     void noClockButTheWallClock() {
         noClasses().that().doNotHaveFullyQualifiedName("dev.heddle.harness.fuzz.WallClock")
                 .and().doNotHaveFullyQualifiedName("dev.heddle.raft.actor.RaftActor")
-                .and().doNotHaveFullyQualifiedName("dev.heddle.loading.CacheFolder")
+                .and().doNotHaveFullyQualifiedName("dev.heddle.loading.CacheDirectory")
                 .and().doNotHaveFullyQualifiedName("dev.heddle.jvm.machine.ClockCalls")
                 .should().callMethod(System.class, "nanoTime")
                 .orShould().callMethod(System.class, "currentTimeMillis")
@@ -43,14 +43,14 @@ class BannedCallsTest {
     void noSleeping() {
         noClasses().that().resideOutsideOfPackage("dev.heddle.jvm")
                 .should().callMethod(Thread.class, "sleep", long.class)
-                .because("virtual time passes by timers, and the campaign waits for its workers")
+                .because("simulated time passes by timers, and the search waits for its workers")
                 .check(CLASSES);
     }
 
     @Test
     void noParallelStreams() {
         noClasses().should().callMethod(Collection.class, "parallelStream")
-                .because("an engine runs on one thread; workers are the campaign's")
+                .because("an engine runs on one thread; workers are the search's")
                 .check(CLASSES);
     }
 
@@ -73,6 +73,6 @@ class BannedCallsTest {
                 .filter(call -> !call.getOrigin().getName().equals("main"))
                 .map(JavaCall::getDescription)
                 .toList();
-        assertEquals(List.of(), others, "a limit or a find is an outcome, which main turns into an exit code");
+        assertEquals(List.of(), others, "a limit or a failure is an outcome, which main turns into an exit code");
     }
 }

@@ -42,13 +42,13 @@ class SizeTest {
 
     @Test
     void typeNamesAreUnique() {
-        Map<String, List<String>> folders = SourceTree.sources().stream()
+        Map<String, List<String>> directories = SourceTree.sources().stream()
                 .map(SourceTree.root()::relativize)
                 .filter(file -> file.toString().contains("main") && !file.endsWith("package-info.java"))
                 .collect(Collectors.groupingBy(file -> file.getFileName().toString(), TreeMap::new,
                         Collectors.mapping(file -> file.getParent().toString(), Collectors.toList())));
-        folders.values().removeIf(places -> places.size() == 1);
-        assertEquals(Map.of(), folders, "rename one of them");
+        directories.values().removeIf(places -> places.size() == 1);
+        assertEquals(Map.of(), directories, "rename one of them");
     }
 
     @Test

@@ -18,16 +18,16 @@ final class SourceTree {
 
     private SourceTree() {}
 
-    /** Returns the folder of the root pom. */
+    /** Returns the directory of the root pom. */
     static Path root() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.isRegularFile(folder.resolve("heddle"))) {
-            folder = folder.getParent();
+        Path directory = Path.of("").toAbsolutePath();
+        while (!Files.isRegularFile(directory.resolve("heddle"))) {
+            directory = directory.getParent();
         }
-        return folder;
+        return directory;
     }
 
-    /** Returns the folders of the modules built before the command line, in the order of the root pom. */
+    /** Returns the directories of the modules built before the command line, in the order of the root pom. */
     static List<String> modules() {
         return lines(root().resolve("pom.xml")).stream()
                 .map(MODULE::matcher)
@@ -37,9 +37,9 @@ final class SourceTree {
                 .toList();
     }
 
-    /** Returns the folders with the classes of all modules, including the command line. */
+    /** Returns the directories with the classes of all modules, including the command line. */
     static Path[] classes() {
-        // The adapter for Pekko is a translation, and the other folders hold libraries.
+        // The adapter for Pekko is a translation, and the other directories hold libraries.
         return Stream
                 .concat(modules().stream().filter(module -> !module.equals("aspects/pekko")), Stream.of("tools/cli"))
                 .map(module -> root().resolve(module + "/target/classes/dev")).toArray(Path[]::new);

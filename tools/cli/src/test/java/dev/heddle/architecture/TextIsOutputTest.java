@@ -93,12 +93,12 @@ class TextIsOutputTest {
     }
 
     @Test
-    void findsLiteralsConstantsConcatenationsAndCases(@TempDir Path folder) throws IOException {
-        Path words = Files.writeString(folder.resolve("Words.java"), """
+    void findsLiteralsConstantsConcatenationsAndCases(@TempDir Path directory) throws IOException {
+        Path words = Files.writeString(directory.resolve("Words.java"), """
                 class Words {
                     static final String LATE = "too " + "late";
                 }""");
-        Path reader = Files.writeString(folder.resolve("Reader.java"), """
+        Path reader = Files.writeString(directory.resolve("Reader.java"), """
                 class Reader {
                     static final Pattern VERB = Pattern.compile("(sends|logs) .*");
                     boolean reads(String text) {

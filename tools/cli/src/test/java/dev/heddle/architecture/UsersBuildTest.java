@@ -41,8 +41,8 @@ class UsersBuildTest {
     @BeforeAll
     static void resolveAll() throws Exception {
         for (String module : SourceTree.modules()) {
-            Path folder = SourceTree.root().resolve(module);
-            MODULES.put(select(folder, "/project/artifactId").get(0), folder);
+            Path directory = SourceTree.root().resolve(module);
+            MODULES.put(select(directory, "/project/artifactId").get(0), directory);
         }
         resolve(ARTIFACTS);
         resolve(select(SourceTree.root(), INHERITED));

@@ -7,7 +7,7 @@ import akka.actor.AbstractActor;
 import dev.heddle.api.Scenario;
 import java.time.Duration;
 
-/** An actor that passes a request to itself forever, so that a fair end never finishes. */
+/** An actor that passes a request to itself forever, so that a recovery phase never finishes. */
 final class Livelock {
     private static final class Forwarder extends AbstractActor {
         @Override

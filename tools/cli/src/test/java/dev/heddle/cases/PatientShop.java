@@ -65,7 +65,7 @@ public final class PatientShop {
         }
     }
 
-    /** Returns the scenario: no answer may take three seconds. */
+    /** Returns the scenario: no reply may take three seconds. */
     public Scenario shop() {
         var warehouse = node("warehouse", n -> new Warehouse());
         var shop = node("shop", n -> new Shop(n.ref("warehouse")));

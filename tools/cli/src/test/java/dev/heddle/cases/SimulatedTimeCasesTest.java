@@ -9,7 +9,7 @@ import dev.heddle.harness.schedule.Timing;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A timeout fires only if an answer really takes that long, and the schedule names the reason. */
+/** A timeout fires only if a reply really takes that long, and the schedule names the reason. */
 @Tag("long")
 class SimulatedTimeCasesTest {
     private static final Bundled SHOP = Bundled.of(PatientShop.class.getName());

@@ -19,7 +19,7 @@ import java.time.Duration;
 
 /** After kamon-io/Kamon 935: a new release changes a format, and cannot read the bytes of the old release. */
 public final class TwoVersions {
-    /** The folder into which the test compiles the old release. */
+    /** The directory into which the test compiles the old release. */
     public static final String OLD_RELEASE = "target/old-release";
 
     private TwoVersions() {}

@@ -48,7 +48,7 @@ class VerdictsTest {
     }
 
     @Test
-    void aCommandThatIsLostDuringTheFairEndIsReported() {
+    void aCommandThatIsLostDuringTheRecoveryPhaseIsReported() {
         Bundled cache = Bundled.of(ExpiringCache.class.getName());
         assertInstanceOf(Outcome.Violated.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 60s"));
         assertInstanceOf(Outcome.Passed.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 6s"));
@@ -110,9 +110,9 @@ class VerdictsTest {
     }
 
     @Test
-    void aFairEndThatReachesItsLimitIsUndecided() {
+    void aRecoveryPhaseThatReachesItsLimitIsUndecided() {
         assertEquals(Set.of("no-progress"),
-                Bundled.of(Livelock.class.getName()).campaign(1, 5).tally().extent().undecided().keySet());
+                Bundled.of(Livelock.class.getName()).search(1, 5).tally().extent().undecided().keySet());
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class AuditCommandTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static CliRun audit(String... more) {
         List<String> arguments = new java.util.ArrayList<>(List.of("audit"));
@@ -38,8 +38,8 @@ class AuditCommandTest {
 
     @Test
     void aScheduleIsReplayed() throws IOException {
-        CliRun.toy("fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--out", folder.toString());
-        Path schedule = folder.resolve("toy-greedy-45-7/found.schedule");
+        CliRun.toy("fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--out", directory.toString());
+        Path schedule = directory.resolve("toy-greedy-45-7/found.schedule");
         CliRun run = audit(schedule.toString(), "--executions", "3");
         assertEquals(ExitCode.OK, run.exit(), run.toString());
         assertTrue(run.out().contains("all runs are identical: 3 executions"), run.out());
@@ -67,18 +67,18 @@ class AuditCommandTest {
     void uncontrolledBehaviorIsRejected() {
         assertEquals(ExitCode.REJECTED, audit("toy", "--bug", ToyTargets.BLOCKING).exit());
         CliRun recorded =
-                audit("toy", "--bug", ToyTargets.BLOCKING, "--record", folder.resolve("r").toString(), "--json");
+                audit("toy", "--bug", ToyTargets.BLOCKING, "--record", directory.resolve("r").toString(), "--json");
         assertEquals(ExitCode.REJECTED, recorded.exit(), recorded.toString());
         assertEquals("rejected", recorded.json().get("outcome"));
     }
 
     @Test
     void recordingsCanBeComparedByHand() throws IOException {
-        Path one = folder.resolve("one");
-        Path two = folder.resolve("two");
+        Path one = directory.resolve("one");
+        Path two = directory.resolve("two");
         assertEquals(ExitCode.OK, audit("toy", "--seed", "1", "--record", one.toString()).exit());
         assertEquals(ExitCode.OK, audit("toy", "--seed", "1", "--record", two.toString()).exit());
         assertEquals(-1, Files.mismatch(one, two));
-        assertEquals(ExitCode.USAGE, audit("toy", "--record", folder.toString()).exit());
+        assertEquals(ExitCode.USAGE, audit("toy", "--record", directory.toString()).exit());
     }
 }

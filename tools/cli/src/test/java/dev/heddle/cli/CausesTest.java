@@ -18,10 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class CausesTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private CliRun fuzz(String method, String options) {
-        return CliRun.fuzzCase("TwoMistakes#" + method, folder, "--no-minimize --executions 100 " + options);
+        return CliRun.fuzzCase("TwoMistakes#" + method, directory, "--no-minimize --executions 100 " + options);
     }
 
     @Test
@@ -29,7 +29,7 @@ class CausesTest {
         List<String> causes = ((Map<?, ?>) fuzz("both", "--keep-going --json").json().get("causes")).keySet().stream()
                 .map(Object::toString).toList();
         assertEquals(2, causes.size(), causes.toString());
-        Path accepted = folder.resolve("accepted");
+        Path accepted = directory.resolve("accepted");
         assertEquals(ExitCode.OK, fuzz("both", "--write-accepted --accept " + accepted).exit());
         List<String> lines = Files.readAllLines(accepted);
         causes.forEach(cause -> assertTrue(lines.contains("  fails with " + cause), lines::toString));
@@ -54,16 +54,16 @@ class CausesTest {
 
     @Test
     void aFaultThatHasNothingToActOnIsNotExercised() {
-        CliRun run = CliRun.fuzzCase("BusyStart", folder, "--executions 20");
+        CliRun run = CliRun.fuzzCase("BusyStart", directory, "--executions 20");
         assertTrue(run.out().matches("(?s).*; pause in .* switched on, but without effect: storage, service;.*"),
                 run.toString());
     }
 
     @Test
     void aSearchInWhichEachExecutionEndsAtAnAcceptedFindDoesNotPass() {
-        CliRun.fuzzCase("PartlyHidden", folder, "--executions 5 --write-accepted --corpus " + folder);
+        CliRun.fuzzCase("PartlyHidden", directory, "--executions 5 --write-accepted --corpus " + directory);
 
-        CliRun run = CliRun.fuzzCase("PartlyHidden", folder, "--executions 1 --corpus " + folder);
+        CliRun run = CliRun.fuzzCase("PartlyHidden", directory, "--executions 1 --corpus " + directory);
 
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
     }

@@ -51,7 +51,7 @@ record CliRun(int exit, String out, String err) {
         return with(ToyMain.catalog(), new ReplayingHere(ToyMain.class, ToyMain.catalog()), arguments);
     }
 
-    /** Fuzzes the toy target, and saves the results in a folder. */
+    /** Fuzzes the toy target, and saves the results in a directory. */
     static CliRun fuzzToy(Path out, String... options) {
         return toy(Stream.concat(Stream.of("fuzz", "toy", "--out", out.toString()), Stream.of(options))
                 .toArray(String[]::new));
@@ -62,7 +62,7 @@ record CliRun(int exit, String out, String err) {
         return with(DISTRIBUTION, new FreshJvm(Main.class.getName()), arguments);
     }
 
-    /** Runs the program with the scenarios of these tests on the class path. */
+    /** Runs the program with the scenarios of these tests on the classpath. */
     static CliRun withTestClasses(String... arguments) {
         return with(DISTRIBUTION, new ReplayingHere(Main.class, DISTRIBUTION),
                 Stream.concat(Stream.of(arguments), Stream.of("--classpath", "target/test-classes"))
@@ -101,9 +101,9 @@ record CliRun(int exit, String out, String err) {
         return (Map<?, ?>) json(out);
     }
 
-    /** Returns the lines of the story of a run with {@code --json}. */
-    List<String> story() {
-        return ((List<?>) json().get("story")).stream().map(String.class::cast).toList();
+    /** Returns the lines of the explanation of a run with {@code --json}. */
+    List<String> explanation() {
+        return ((List<?>) json().get("explanation")).stream().map(String.class::cast).toList();
     }
 
     static Object json(String text) {

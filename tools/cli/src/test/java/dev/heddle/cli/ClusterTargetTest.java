@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.explanationfiles.ExplanationFile;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.storyfiles.StoryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,52 +24,52 @@ class ClusterTargetTest {
     private static final Path SCHEDULES = Path.of("../../examples/cluster/schedules");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void shortStabilityGivesTwoSingletons() throws IOException {
         Path schedule = SCHEDULES.resolve("uneven-links.schedule");
-        checkedStory(schedule);
+        checkedExplanation(schedule);
 
-        Path recommended = folder.resolve("recommended.schedule");
+        Path recommended = directory.resolve("recommended.schedule");
         Files.writeString(recommended, Files.readString(schedule).replace("\"1s\"", "\"20s\""));
         CliRun run = distribution("replay", "--lenient", recommended.toString());
         assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void manyPartitionsAreExplainedInFifteenLines() {
-        List<String> story = checkedStory(SCHEDULES.resolve("eleven-events.schedule"));
-        assertTrue(story.size() <= 15, story.toString());
+        List<String> explanation = checkedExplanation(SCHEDULES.resolve("eleven-events.schedule"));
+        assertTrue(explanation.size() <= 15, explanation.toString());
     }
 
-    /** Defects of Akka and Pekko, see docs/finds.md. */
+    /** Defects of Akka and Pekko, see docs/bugs-found.md. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             rolling-update | n3\\S* gets HandOverDone from n1, starts the singleton job
             second-failure | n3 .*resolver down n1, n2 .DownIndirectlyConnected
             two-crashes | resolver .*DownIndirectlyConnected
             """)
-    @Tag("story")
+    @Tag("nightly")
     void defectsOfAkkaAreExplainedInFifteenLines(String defect, String decision) {
-        List<String> story = checkedStory(SCHEDULES.resolve(defect + ".schedule"));
-        assertTrue(story.size() <= 15 && story.toString().matches(".*" + decision + ".*"), story.toString());
+        List<String> explanation = checkedExplanation(SCHEDULES.resolve(defect + ".schedule"));
+        assertTrue(explanation.size() <= 15 && explanation.toString().matches(".*" + decision + ".*"), explanation.toString());
     }
 
-    private static List<String> checkedStory(Path schedule) {
+    private static List<String> checkedExplanation(Path schedule) {
         CliRun run = distribution("replay", schedule.toString(), "--json");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        StoryFile.check(schedule, run.story());
-        return run.story();
+        ExplanationFile.check(schedule, run.explanation());
+        return run.explanation();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"pause n3 40s", "delay n3 -> n1 40s"})
     void theResolverMayRemoveASlowNode(String fault) throws IOException {
         String twoCrashes = Files.readString(SCHEDULES.resolve("two-crashes.schedule"));
-        Path slow = Files.writeString(folder.resolve("slow.schedule"),
+        Path slow = Files.writeString(directory.resolve("slow.schedule"),
                 twoCrashes.substring(0, twoCrashes.indexOf("\nat ")) + "\nat 20s " + fault + "\nat 58s end\n");
         CliRun run = distribution("replay", slow.toString());
         assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
@@ -78,7 +78,7 @@ class ClusterTargetTest {
     @Test
     void aMajorityIsHealthyAgainInTheNextRound() throws IOException {
         String twoCrashes = Files.readString(SCHEDULES.resolve("two-crashes.schedule"));
-        Path rounds = Files.writeString(folder.resolve("rounds.schedule"), twoCrashes.replace("at 20s crash",
+        Path rounds = Files.writeString(directory.resolve("rounds.schedule"), twoCrashes.replace("at 20s crash",
                 "at 15s pause n3 0.001s\nat 16s settle 1s\nat 18s next round\nat 20s crash"));
         CliRun run = distribution("replay", rounds.toString());
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
@@ -89,15 +89,15 @@ class ClusterTargetTest {
     @ValueSource(strings = {"1", "828524966"})
     void namesAMissingDowningProvider(String seed) throws IOException {
         Path config =
-                Files.writeString(folder.resolve("a.conf"), "akka.cluster.downing-provider-class = com.acme.Missing");
-        CliRun run = distribution("fuzz", "cluster", "--config", "" + config, "--seed", seed, "--out", "" + folder);
+                Files.writeString(directory.resolve("a.conf"), "akka.cluster.downing-provider-class = com.acme.Missing");
+        CliRun run = distribution("fuzz", "cluster", "--config", "" + config, "--seed", seed, "--out", "" + directory);
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
         assertTrue(run.err().contains("com.acme.Missing"), run.err());
     }
 
     @Test
     void namesTheMistakeInTheSettings() throws IOException {
-        Path config = folder.resolve("application.conf");
+        Path config = directory.resolve("application.conf");
 
         Files.writeString(config, "akka.cluster.split-brain-resolver.stable-after = 1s");
         CliRun off = distribution("fuzz", "cluster", "--config", config.toString());
@@ -120,7 +120,7 @@ class ClusterTargetTest {
 
     @Test
     void refusesAFileWithoutACluster() throws IOException {
-        Path config = folder.resolve("application.conf");
+        Path config = directory.resolve("application.conf");
         Files.writeString(config, "http.port = 8080");
         CliRun run = distribution("fuzz", "cluster", "--config", config.toString());
         assertEquals(ExitCode.USAGE, run.exit());
@@ -145,8 +145,8 @@ class ClusterTargetTest {
             akka.coordination.lease.kubernetes.namespace-path="FILE" | cannot set akka.coordination
             """)
     void aStrangersScheduleReadsNoVariableAndNoFile(String config, String refusal) throws IOException {
-        Path file = Files.writeString(folder.resolve("private.conf"), "akka.cluster.downing-provider-class=CANARY");
-        Path schedule = Files.writeString(folder.resolve("stranger.schedule"), """
+        Path file = Files.writeString(directory.resolve("private.conf"), "akka.cluster.downing-provider-class=CANARY");
+        Path schedule = Files.writeString(directory.resolve("stranger.schedule"), """
                 heddle-schedule 2
                 target: cluster
                 nodes: 2

@@ -19,7 +19,7 @@ class DebugCommandTest {
     private static final Path SESSIONS = Path.of("src/test/resources/debug");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static CliRun toy(String script, String... arguments) {
         return CliRun.with(script, ToyMain.catalog(), ToyMain.freshJvm(), arguments);
@@ -40,7 +40,7 @@ class DebugCommandTest {
 
     @Test
     void savedScheduleReplays() throws IOException {
-        Path saved = folder.resolve("saved.schedule");
+        Path saved = directory.resolve("saved.schedule");
         String script = "goto 13\ndrop n2 VoteReply\nback 1\nduplicate n2 -> n1 VoteReply\nskip\nrun\nsave " + saved;
         CliRun run = heddle(script, "debug", SESSIONS.resolve("raft-45.schedule").toString(), "--quiet");
         assertEquals(ExitCode.OK, run.exit(), run.toString());

@@ -95,11 +95,11 @@ class EarnedPassTest {
             readBack              | 10 | acknowledged-commands-survive violated
             changedLater          |  0 | no violation
             changedWithoutCopy    |  2 | which the application has changed since and cannot be copied
-            wrongClass            |  2 | polite never saw an answer of the class Tills.Refusal
+            wrongClass            |  2 | polite never saw a reply of the class Tills.Refusal
             guardedWrongClass     |  2 | polite never saw an actor of the class Tills.Refusal
             guardedInTheEnd       |  2 | polite never saw an actor of the class Tills.Refusal
             absence               |  0 | no violation
-            absenceWithoutAnswers |  2 | no-refusal never saw an answer
+            absenceWithoutAnswers |  2 | no-refusal never saw a reply
             unhandled             |  2 | the application handled none of
             blocked               |  2 | the application handled none of
             withoutAnswers        |  0 | no violation

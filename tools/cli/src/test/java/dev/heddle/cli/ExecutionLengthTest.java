@@ -25,7 +25,7 @@ class ExecutionLengthTest {
     }
 
     private static double seconds(Map<?, ?> json, String key) {
-        return (Double) ((Map<?, ?>) json.get("virtualTime")).get(key);
+        return (Double) ((Map<?, ?>) json.get("simulatedTime")).get(key);
     }
 
     @Test
@@ -33,7 +33,7 @@ class ExecutionLengthTest {
         CliRun run = fuzz("busy", "--executions 100 --no-minimize");
 
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.out().contains("reached the limit of virtual time; 1 ended with a violation"), run.out());
+        assertTrue(run.out().contains("reached the limit of simulated time; 1 ended with a violation"), run.out());
     }
 
     private Map<?, ?> cluster(String... limits) {
@@ -43,7 +43,7 @@ class ExecutionLengthTest {
     }
 
     @Test
-    void aClusterIsLimitedByVirtualTimeUnlessTheUserLimitsDeliveries() {
+    void aClusterIsLimitedBySimulatedTimeUnlessTheUserLimitsDeliveries() {
         Map<?, ?> byDefault = cluster();
         assertEquals(Map.of("time-limit", 1L), byDefault.get("endedBy"));
         assertEquals(90, seconds(byDefault, "meanSeconds"), 1);
@@ -63,12 +63,12 @@ class ExecutionLengthTest {
     }
 
     @Test
-    void virtualTimeCountsFromReadiness() {
+    void simulatedTimeCountsFromReadiness() {
         Map<?, ?> ofScenario = fuzz("timed", "--executions 5 --json").json();
         assertEquals(Map.of("time-limit", 5L), ofScenario.get("endedBy"));
         assertEquals(300, seconds(ofScenario, "meanSeconds"), 1);
 
-        Map<?, ?> ofOption = fuzz("timed", "--executions 5 --virtual-time 10s --json").json();
+        Map<?, ?> ofOption = fuzz("timed", "--executions 5 --simulated-time 10s --json").json();
         assertEquals(190, seconds(ofOption, "meanSeconds"), 1);
     }
 

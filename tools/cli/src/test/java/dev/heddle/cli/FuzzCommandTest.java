@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the finds, output, files and exit codes of {@code heddle fuzz} on the toy target. */
+/** Tests the failures, output, files and exit codes of {@code heddle fuzz} on the toy target. */
 class FuzzCommandTest {
     @TempDir
     private Path out;
@@ -27,8 +27,8 @@ class FuzzCommandTest {
         return CliRun.fuzzToy(out, more);
     }
 
-    private String found(String folder) throws IOException {
-        return Files.readString(out.resolve(folder).resolve("found.schedule"));
+    private String found(String directory) throws IOException {
+        return Files.readString(out.resolve(directory).resolve("found.schedule"));
     }
 
     @Test
@@ -141,7 +141,7 @@ class FuzzCommandTest {
     }
 
     @Test
-    void campaignWithoutFindsLeavesItsPage() {
+    void searchWithoutFindsLeavesItsPage() {
         Path none = out.resolve("not/there/yet");
         assertEquals(ExitCode.OK, CliRun.toy("fuzz", "toy", "--executions", "5", "--out", none.toString()).exit());
         assertTrue(Files.exists(none.resolve("toy-none-1/index.html")));
@@ -149,11 +149,11 @@ class FuzzCommandTest {
     }
 
     @Test
-    void timeBudgetEndsTheCampaign() {
+    void timeBudgetEndsTheSearch() {
         CliRun run = fuzz("--time", "200ms", "--quiet");
         assertEquals(ExitCode.OK, run.exit());
         assertTrue(run.out().matches(
-                "seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?virtual time: .*\nnot checked: .*\n"),
+                "seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?simulated time: .*\nnot checked: .*\n"),
                 run.out());
     }
 
@@ -168,12 +168,12 @@ class FuzzCommandTest {
         assertTrue((long) json.get("deliveriesPerSecond") > 0);
         assertEquals("fair-share", ((Map<?, ?>) violations.get(0)).get("invariant"));
         assertEquals(true, ((Map<?, ?>) violations.get(0)).get("verified"));
-        Path campaign = out.resolve("toy-greedy-45-1/index.html");
-        assertEquals(campaign.toString(), json.get("campaign"));
-        String page = Files.readString(campaign);
+        Path search = out.resolve("toy-greedy-45-1/index.html");
+        assertEquals(search.toString(), json.get("search"));
+        String page = Files.readString(search);
         assertTrue(page.contains("<a href=\"report.html\">toy#fair-share</a>"), page);
         assertTrue(page.contains(" 200 executions in "), page);
-        assertTrue(Files.exists(campaign.resolveSibling("report.html")));
+        assertTrue(Files.exists(search.resolveSibling("report.html")));
     }
 
     @Test
@@ -182,24 +182,24 @@ class FuzzCommandTest {
             "200", "--seed", "1"};
         CliRun run = fuzz(options);
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        Path folder = out.resolve("toy-greedy-45+tired-47-1");
+        Path directory = out.resolve("toy-greedy-45+tired-47-1");
         assertTrue(run.out().contains("\nminimized to "), run.out());
         assertTrue(run.out().contains("\nfound-2.schedule minimized to "), run.out());
-        assertTrue(run.out().endsWith(" replay " + folder.resolve("minimized.schedule") + "\n"), run.out());
-        String page = Files.readString(folder.resolve("index.html"));
+        assertTrue(run.out().endsWith(" replay " + directory.resolve("minimized.schedule") + "\n"), run.out());
+        String page = Files.readString(directory.resolve("index.html"));
         for (String number : List.of("", "-2")) {
             Schedule small =
-                    ScheduleFile.read(folder.resolve("minimized" + number + ".schedule").toString()).schedule();
-            Schedule found = ScheduleFile.read(folder.resolve("found" + number + ".schedule").toString()).schedule();
+                    ScheduleFile.read(directory.resolve("minimized" + number + ".schedule").toString()).schedule();
+            Schedule found = ScheduleFile.read(directory.resolve("found" + number + ".schedule").toString()).schedule();
             String invariant = found.header().violation().split(" ")[0];
             assertEquals(invariant, small.header().violation().split(" ")[0]);
             assertTrue(small.deliveries() < found.deliveries(), small.length() + " of " + found.length());
-            assertTrue(Files.readString(folder.resolve("minimized" + number + ".trace"))
+            assertTrue(Files.readString(directory.resolve("minimized" + number + ".trace"))
                     .contains("# " + invariant + " violated"));
             assertTrue(page.contains("<li>minimized: " + small.length() + ", <a href=\"minimized" + number
                     + ".schedule\"><code>minimized" + number + ".schedule</code></a>"), page);
         }
-        assertTrue(Files.readString(folder.resolve("found-2.html")).contains("\"name\":\"minimized\""));
+        assertTrue(Files.readString(directory.resolve("found-2.html")).contains("\"name\":\"minimized\""));
 
         Map<?, ?> json = fuzz(Stream.concat(Stream.of(options), Stream.of("--json")).toArray(String[]::new)).json();
         List<?> violations = (List<?>) json.get("violations");
@@ -223,9 +223,9 @@ class FuzzCommandTest {
         CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED, "--seed", "7", "--invariant", "sane",
                 "--no-minimize");
         assertTrue(run.out().endsWith("found.schedule\n"), run.out());
-        String folder = "toy-greedy-45+tired-47-7";
-        assertTrue(found(folder).contains("\ninvariants: sane\nviolation: sane\n"), found(folder));
-        Path schedule = out.resolve(folder).resolve("found.schedule");
+        String directory = "toy-greedy-45+tired-47-7";
+        assertTrue(found(directory).contains("\ninvariants: sane\nviolation: sane\n"), found(directory));
+        Path schedule = out.resolve(directory).resolve("found.schedule");
         assertEquals(ExitCode.VIOLATION, CliRun.toy("replay", schedule.toString()).exit());
         assertEquals(ExitCode.NOT_REPRODUCED,
                 CliRun.toy("replay", schedule.toString(), "--invariant", "fair-share").exit());

@@ -122,27 +122,27 @@ class FuzzFailuresTest {
     }
 
     @Test
-    void minimizationFailureDoesNotEndTheCampaign() throws IOException {
+    void minimizationFailureDoesNotEndTheSearch() throws IOException {
         CliRun run = fuzz("--bug", ToyTargets.STUBBORN, "--seed", "7", "--keep-going", "--executions", "20");
-        Path folder = out.resolve("toy-stubborn-7");
+        Path directory = out.resolve("toy-stubborn-7");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.err().contains("heddle: " + folder.resolve("found.schedule") + " could not be minimized: "),
+        assertTrue(run.err().contains("heddle: " + directory.resolve("found.schedule") + " could not be minimized: "),
                 run.err());
         assertTrue(run.err().contains("no system today"), run.err());
-        assertTrue(Files.exists(folder.resolve("summary.json")));
-        assertTrue(Files.exists(folder.resolve("index.html")));
-        assertTrue(Files.exists(folder.resolve("report.html")));
+        assertTrue(Files.exists(directory.resolve("summary.json")));
+        assertTrue(Files.exists(directory.resolve("index.html")));
+        assertTrue(Files.exists(directory.resolve("report.html")));
     }
 
     @Test
     void findIsMinimizedEvenIfItCannotBeExplained() throws IOException {
         CliRun run = fuzz("--bug", ToyTargets.ODD_ONE_OUT, "--seed", "7");
-        Path folder = out.resolve("toy-odd-one-out-7");
+        Path directory = out.resolve("toy-odd-one-out-7");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         assertTrue(run.out().contains("\nminimized to "), run.out());
         assertTrue(run.out().contains("No explanation was found: a replay has failed"), run.out());
-        assertTrue(Files.exists(folder.resolve("minimized.trace")));
-        assertTrue(Files.exists(folder.resolve("minimized.schedule")));
-        assertTrue(Files.exists(folder.resolve("summary.json")));
+        assertTrue(Files.exists(directory.resolve("minimized.trace")));
+        assertTrue(Files.exists(directory.resolve("minimized.schedule")));
+        assertTrue(Files.exists(directory.resolve("summary.json")));
     }
 }

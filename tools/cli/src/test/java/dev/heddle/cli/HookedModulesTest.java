@@ -28,7 +28,7 @@ class HookedModulesTest {
     private static final String PEKKO = "../../aspects/pekko/target/newest/*";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {AKKA, "../../aspects/akka/target/oldest/*:../../aspects/akka/target/oldest-modules/*",
@@ -77,7 +77,7 @@ class HookedModulesTest {
             throws IOException {
         Path original = TargetClassPath.parseClassPath(classPath).stream()
                 .filter(jar -> jar.getFileName().toString().startsWith(module)).findFirst().orElseThrow();
-        Path copy = Files.copy(original, folder.resolve(original.getFileName()));
+        Path copy = Files.copy(original, directory.resolve(original.getFileName()));
         try (FileSystem jar = FileSystems.newFileSystem(copy)) {
             Path file = jar.getPath(resource);
             Files.writeString(file, change.apply(Files.readString(file, ISO_8859_1)), ISO_8859_1);
@@ -87,6 +87,6 @@ class HookedModulesTest {
 
     private CliRun fuzz(String scenario, String... classPath) {
         return CliRun.distribution("fuzz", scenario, "--seed", "1", "--executions", "1", "--jobs", "1",
-                "--no-minimize", "--out", folder.toString(), "--classpath", String.join(File.pathSeparator, classPath));
+                "--no-minimize", "--out", directory.toString(), "--classpath", String.join(File.pathSeparator, classPath));
     }
 }

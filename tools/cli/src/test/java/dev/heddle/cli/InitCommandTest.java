@@ -57,7 +57,7 @@ class InitCommandTest {
     void exactlyOneMainClassMustBeMeant() throws IOException {
         assertRefused(null, "there is no pom.xml");
         write("build.sbt", "lazy val web = (project in file(\"shop-web\"))");
-        Files.createDirectories(project.resolve("src/main/resources/folder.java"));
+        Files.createDirectories(project.resolve("src/main/resources/directory.java"));
         assertRefused(null, "no top-level class");
         write("src/main/scala/A.scala", "package shop\nobject A extends App");
         write("shop-web/src/main/scala/B.scala", "package shop\nobject B extends App");

@@ -29,12 +29,12 @@ class InterruptTest {
     private Path temporary;
 
     @BeforeEach
-    void nameTheTemporaryFolder() {
+    void nameTheTemporaryDirectory() {
         temporary = out.resolve("temporary");
     }
 
     @Test
-    void interruptedCampaignReportsItsResults() throws IOException, InterruptedException {
+    void interruptedSearchReportsItsResults() throws IOException, InterruptedException {
         Path stdout = out.resolve("stdout");
         Process process = start(stdout, "fuzz", "toy", "--bug", ToyTargets.SLOW, "--seed", "9", "--json", "--out",
                 out.toString());

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A program without actors runs without an actor library, although the command line has one on its class path. */
+/** A program without actors runs without an actor library, although the command line has one on its classpath. */
 @Tag("long")
 class IsolationTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void aScenarioOfProcessesLoadsNeitherAkkaNorScala() throws IOException {
@@ -31,9 +31,9 @@ class IsolationTest {
     }
 
     private void assertLoadsNoActorLibrary(String... command) throws IOException {
-        Path log = folder.resolve("classes.log");
+        Path log = directory.resolve("classes.log");
         Stream<String> options = Stream.of("--classpath", classesOf(command[1]).toString(), "--seed", "1",
-                "--executions", "10", "--out", folder.resolve("runs").toString());
+                "--executions", "10", "--out", directory.resolve("runs").toString());
 
         FreshJvm.Result run = new FreshJvm(Main.class.getName()).run(List.of("-Xlog:class+load:file=" + log + ":none"),
                 Stream.concat(Stream.of(command), options).toList());
@@ -45,9 +45,9 @@ class IsolationTest {
                 loaded.stream().filter(name -> name.matches("(akka|org\\.apache\\.pekko|scala)\\..*")).toList());
     }
 
-    /** Copies a case to a folder of its own, because other test classes use Akka. */
+    /** Copies a case to a directory of its own, because other test classes use Akka. */
     private Path classesOf(String name) throws IOException {
-        Path classes = folder.resolve("classes");
+        Path classes = directory.resolve("classes");
         Path cases = Files.createDirectories(classes.resolve("dev/heddle/cases"));
         String glob = name.replaceAll(".*\\.|#.*", "") + "*.class";
         try (var files = Files.newDirectoryStream(Path.of("target/test-classes/dev/heddle/cases"), glob)) {

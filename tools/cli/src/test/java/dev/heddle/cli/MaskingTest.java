@@ -29,7 +29,7 @@ class MaskingTest {
     void scenario(String timing) throws IOException {
         CliRun run = CliRun.fuzzCase("Logins", out, "--json --target-option password=CANARY3 --timing " + timing);
         assertMasked(run);
-        assertTrue(run.story().toString().contains("token=3"), run.out());
+        assertTrue(run.explanation().toString().contains("token=3"), run.out());
         String schedule = out.resolve("dev.heddle.cases.Logins-none-1/minimized.schedule").toString();
         assertMasked(CliRun.withTestClasses("replay", schedule, "--trace", out.resolve("trace").toString()));
 

@@ -23,31 +23,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code heddle fuzz --shard}, and {@code heddle merge}. */
 class MergeCommandTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private CliRun run(String out, String... arguments) {
-        return CliRun.toy(Stream.concat(Stream.of(arguments), Stream.of("--out", folder.resolve(out).toString()))
+        return CliRun.toy(Stream.concat(Stream.of(arguments), Stream.of("--out", directory.resolve(out).toString()))
                 .toArray(String[]::new));
     }
 
     private CliRun merge(String... options) {
-        return run("merged", Stream.concat(Stream.of("merge", folder.resolve("shards").toString(), "--json"),
+        return run("merged", Stream.concat(Stream.of("merge", directory.resolve("shards").toString(), "--json"),
                 Stream.of(options)).toArray(String[]::new));
     }
 
     private String file(String out, String name) throws IOException {
-        return Files.readString(folder.resolve(out).resolve("toy-greedy-45-7").resolve(name));
+        return Files.readString(directory.resolve(out).resolve("toy-greedy-45-7").resolve(name));
     }
 
     @Test
-    void mergedSharesGiveTheFilesOfOneCampaign() throws IOException {
-        String[] campaign = {
+    void mergedSharesGiveTheFilesOfOneSearch() throws IOException {
+        String[] search = {
             "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--keep-going", "--executions", "60"
         };
-        Map<?, ?> whole = run("whole", Stream.concat(Stream.of(campaign), Stream.of("--json")).toArray(String[]::new))
+        Map<?, ?> whole = run("whole", Stream.concat(Stream.of(search), Stream.of("--json")).toArray(String[]::new))
                 .json();
         for (String shard : List.of("1/3", "2/3", "3/3")) {
-            CliRun run = run("shards", Stream.concat(Stream.of(campaign), Stream.of("--shard", shard))
+            CliRun run = run("shards", Stream.concat(Stream.of(search), Stream.of("--shard", shard))
                     .toArray(String[]::new));
             assertTrue(run.err().contains("the result of shard " + shard + " is in "), run.err());
         }
@@ -55,7 +55,7 @@ class MergeCommandTest {
         assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
         assertEquals(file("whole", "found.schedule"), file("merged", "found.schedule"));
         assertEquals(file("whole", "minimized.schedule"), file("merged", "minimized.schedule"));
-        for (String member : List.of("executions", "deliveries", "virtualTime", "endedBy", "causes", "notCovered",
+        for (String member : List.of("executions", "deliveries", "simulatedTime", "endedBy", "causes", "notCovered",
                 "unchecked")) {
             assertEquals(whole.get(member), merged.json().get(member), member);
         }
@@ -70,7 +70,7 @@ class MergeCommandTest {
     }
 
     @Test
-    void sharesOfDifferentCampaignsAreRefused() {
+    void sharesOfDifferentSearchesAreRefused() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
         run("shards", "fuzz", "toy", "--seed", "8", "--executions", "10", "--shard", "2/2");
         assertRefused("--seed is '7' here and '8' in another one");
@@ -79,11 +79,11 @@ class MergeCommandTest {
     @Test
     void sharesMustAcceptTheSameCauses() throws IOException {
         for (String shard : List.of("1/2", "2/2")) {
-            Path causes = Files.writeString(folder.resolve("causes.txt"), "toy\n  fails with " + shard);
+            Path causes = Files.writeString(directory.resolve("causes.txt"), "toy\n  fails with " + shard);
             run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", shard, "--accept=" + causes);
         }
 
-        assertRefused("accepted failures is '2/2' here and '1/2' in", "--accept=" + folder.resolve("causes.txt"));
+        assertRefused("accepted failures is '2/2' here and '1/2' in", "--accept=" + directory.resolve("causes.txt"));
     }
 
     @Test
@@ -96,7 +96,7 @@ class MergeCommandTest {
 
     @Test
     void invalidInputIsRejected() throws IOException {
-        Path shards = Files.createDirectories(folder.resolve("shards"));
+        Path shards = Files.createDirectories(directory.resolve("shards"));
         assertRefused("there is no result of 'fuzz --shard' or 'test' in " + shards);
         Files.writeString(shards.resolve("result-1-of-2.json"), "part\tx");
         assertRefused("result-1-of-2.json is damaged, or was not written by Heddle");
@@ -107,18 +107,18 @@ class MergeCommandTest {
                 .contains("--join and --shard cannot be combined"));
     }
 
-    /** Runs the only part of a campaign, and returns its file. */
+    /** Runs the only part of a search, and returns its file. */
     private Path onlyPart() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/1");
-        return folder.resolve("shards/toy-none-7/result-1-of-1.json");
+        return directory.resolve("shards/toy-none-7/result-1-of-1.json");
     }
 
     @Test
     @Tag("long")
     void theClassPathComesOnlyFromTheCommandLine() {
-        Path shards = folder.resolve("shards");
+        Path shards = directory.resolve("shards");
         CliRun.fuzzCase("Logins", shards, "--executions 1 --commands 0 --shard 1/1");
-        String[] merge = {"merge", shards.toString(), "--out", folder.resolve("merged").toString()};
+        String[] merge = {"merge", shards.toString(), "--out", directory.resolve("merged").toString()};
         String loaded = "seed 1: dev.heddle.cases.Logins";
         assertTrue(CliRun.withTestClasses(merge).toString().contains(loaded));
         assertTrue(CliRun.distribution(merge).err().contains("give 'merge' the same --classpath"));
@@ -127,12 +127,12 @@ class MergeCommandTest {
     @Test
     @Tag("long")
     void aPartCannotBringItsOwnClasses() throws IOException {
-        Path shards = folder.resolve("shards");
+        Path shards = directory.resolve("shards");
         CliRun.fuzzCase("Logins", shards, "--executions 1 --commands 0 --shard 1/1");
         Path part = shards.resolve("dev.heddle.cases.Logins-none-1/result-1-of-1.json");
         Files.writeString(part, Files.readString(part).replaceFirst(",\"--", ",\"--classpath=target/test-classes\"$0"));
 
-        CliRun run = CliRun.distribution("merge", shards.toString(), "--out", folder.resolve("merged").toString());
+        CliRun run = CliRun.distribution("merge", shards.toString(), "--out", directory.resolve("merged").toString());
         assertFalse(run.toString().contains("seed 1: dev.heddle.cases.Logins"), "the class was loaded: " + run);
         assertTrue(run.err().contains("result-1-of-1.json is damaged"), run.err());
     }
@@ -156,8 +156,8 @@ class MergeCommandTest {
 
     @Test
     void aLinkAmongTheResultsIsNotWrittenThrough() throws IOException {
-        Path victim = Files.writeString(folder.resolve("victim"), "mine");
-        Path shards = Files.createDirectories(folder.resolve("shards"));
+        Path victim = Files.writeString(directory.resolve("victim"), "mine");
+        Path shards = Files.createDirectories(directory.resolve("shards"));
         new ShardResult(0, Shard.WHOLE, List.of(TestVerdict.withoutClass("a"))).write(shards);
         Files.createSymbolicLink(shards.resolve("summary.md"), victim);
 

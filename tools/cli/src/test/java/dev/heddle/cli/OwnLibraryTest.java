@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A separately compiled scenario runs on the Akka or Pekko from its class path. */
+/** A separately compiled scenario runs on the Akka or Pekko from its classpath. */
 @Tag("long")
 class OwnLibraryTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theOldestAkkaOnTheOlderScala() throws IOException {
@@ -60,7 +60,7 @@ class OwnLibraryTest {
 
     /** Returns the trace of a few executions. */
     private String recorded(String scenario, String classPath, String... more) throws IOException {
-        Path recording = folder.resolve("recording");
+        Path recording = directory.resolve("recording");
         List<String> arguments = new ArrayList<>(List.of("audit", scenario, "--classpath", classPath, "--executions",
                 "10", "--seed", "1", "--record", recording.toString()));
         arguments.addAll(List.of(more));

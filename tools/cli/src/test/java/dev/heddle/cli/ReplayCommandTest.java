@@ -38,7 +38,7 @@ class ReplayCommandTest {
             "");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path violating;
 
@@ -48,7 +48,7 @@ class ReplayCommandTest {
     }
 
     private Path file(String name, String text) throws IOException {
-        return Files.writeString(folder.resolve(name), text);
+        return Files.writeString(directory.resolve(name), text);
     }
 
     private static CliRun replay(Object... arguments) {
@@ -58,16 +58,16 @@ class ReplayCommandTest {
     }
 
     @Test
-    void theStoryIsToldUnlessItIsTurnedOff() {
-        String story = String.join("\n", replay(violating, "--json").story().stream().skip(1).toList());
-        assertTrue(story.contains("greeted from 1 to 2"), story);
-        assertTrue(replay(violating).out().contains(story));
-        assertEquals(List.of(), replay(violating, "--json", "--no-story").story());
+    void theExplanationIsToldUnlessItIsTurnedOff() {
+        String explanation = String.join("\n", replay(violating, "--json").explanation().stream().skip(1).toList());
+        assertTrue(explanation.contains("greeted from 1 to 2"), explanation);
+        assertTrue(replay(violating).out().contains(explanation));
+        assertEquals(List.of(), replay(violating, "--json", "--no-explanation").explanation());
     }
 
     @Test
     void theRecordedViolationOccurs() {
-        CliRun run = replay(violating, "--no-story");
+        CliRun run = replay(violating, "--no-explanation");
         assertEquals(ExitCode.VIOLATION, run.exit());
         assertEquals(violating + ": violated as recorded, fair-share: n1 has 2 greetings and n2 none \u2026"
                 + " (5 steps)\n", run.out());
@@ -164,7 +164,7 @@ class ReplayCommandTest {
     void skippedEventsArePartlyListedAndFullyCounted() throws IOException {
         Path longer = file("longer.schedule",
                 VIOLATING.replace("boot n1", "boot n1\n" + "deliver n3 -> n2 bye #1\n".repeat(20).stripTrailing()));
-        CliRun run = replay(longer, "--lenient", "--no-story");
+        CliRun run = replay(longer, "--lenient", "--no-explanation");
         assertTrue(run.out().contains(", 20 skipped)"), run.out());
         assertTrue(run.out().endsWith("  \u2026 8 more; --json lists them all\n"), run.out());
         assertEquals(14, run.out().lines().count(), run.out());
@@ -174,7 +174,7 @@ class ReplayCommandTest {
     void severalSchedulesHaveTheExitCodeOfTheWorst() throws IOException {
         Path diverging = file("diverging.schedule", VIOLATING.replace("n3 -> n1 hello #1", "n3 -> n1 bye #1"));
         assertEquals(ExitCode.DIVERGED, replay(violating, diverging).exit());
-        CliRun run = replay(violating, diverging, folder.resolve("absent.schedule"), "--json");
+        CliRun run = replay(violating, diverging, directory.resolve("absent.schedule"), "--json");
         assertEquals(ExitCode.USAGE, run.exit());
         assertEquals(3, ((List<?>) run.json().get("schedules")).size());
         assertEquals("error", run.json().get("outcome"));
@@ -182,8 +182,8 @@ class ReplayCommandTest {
 
     @Test
     void theTraceBeginsWithTheHeaderAndIsAlwaysTheSame() throws IOException {
-        Path one = folder.resolve("one.trace");
-        Path two = folder.resolve("two.trace");
+        Path one = directory.resolve("one.trace");
+        Path two = directory.resolve("two.trace");
         replay(violating, "--trace", one);
         replay(violating, "--trace", two);
         String trace = Files.readString(one);
@@ -198,7 +198,7 @@ class ReplayCommandTest {
     @Test
     void traceIsWrittenIfTheScenarioFails() throws IOException {
         Path failing = file("failing.schedule", VIOLATING.replace("greedy-45", ToyTargets.SENSELESS));
-        Path trace = folder.resolve("failing.trace");
+        Path trace = directory.resolve("failing.trace");
         assertEquals(ExitCode.USAGE, replay(failing, "--trace", trace).exit());
         String text = Files.readString(trace);
         assertTrue(text.contains("# The execution ends with an error: the invariant sane threw "), text);
@@ -208,7 +208,7 @@ class ReplayCommandTest {
     @Test
     void traceCanBeWrittenToASymlinkOrDevice() throws IOException {
         Path file = file("target.trace", "");
-        Path link = Files.createSymbolicLink(folder.resolve("link.trace"), file);
+        Path link = Files.createSymbolicLink(directory.resolve("link.trace"), file);
         replay(violating, "--trace", link);
         assertTrue(Files.isSymbolicLink(link));
         String trace = Files.readString(file);
@@ -286,9 +286,9 @@ class ReplayCommandTest {
 
     @Test
     void aTraceThatCannotBeWrittenIsBadInput() {
-        CliRun run = replay(violating, "--trace", folder.resolve("no/such/folder/x.trace"));
+        CliRun run = replay(violating, "--trace", directory.resolve("no/such/directory/x.trace"));
         assertEquals(ExitCode.USAGE, run.exit());
-        assertTrue(run.err().contains("x.trace' cannot be written (there is no folder "), run.err());
+        assertTrue(run.err().contains("x.trace' cannot be written (there is no directory "), run.err());
         assertFalse(run.err().contains("internal"), run.err());
     }
 }

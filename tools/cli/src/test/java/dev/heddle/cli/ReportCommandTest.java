@@ -36,10 +36,10 @@ class ReportCommandTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path schedule(String name, String text) throws IOException {
-        return Files.writeString(folder.resolve(name), text);
+        return Files.writeString(directory.resolve(name), text);
     }
 
     private Path greedy() throws IOException {
@@ -51,7 +51,7 @@ class ReportCommandTest {
         Path file = greedy();
         CliRun run = CliRun.toy("report", file.toString());
         assertEquals(ExitCode.OK, run.exit(), run.toString());
-        Path page = folder.resolve("greedy.html");
+        Path page = directory.resolve("greedy.html");
         assertTrue(run.out().endsWith("report: " + page + "\n"), run.out());
         String html = Files.readString(page);
         assertTrue(html.contains("\"invariant\":\"fair-share\""), html);
@@ -62,7 +62,7 @@ class ReportCommandTest {
 
     @Test
     void jsonSaysWhereThePageIs() throws IOException {
-        Path page = folder.resolve("page.html");
+        Path page = directory.resolve("page.html");
         Map<?, ?> json = CliRun.toy("report", greedy().toString(), "-o", page.toString(), "--json").json();
         assertEquals("violation", json.get("outcome"));
         assertEquals(0L, json.get("exit"));
@@ -76,7 +76,7 @@ class ReportCommandTest {
                 HEAD.replace("bugs: greedy-45\n", "") + "violation: fair-share\n" + GREETINGS);
         CliRun run = CliRun.toy("report", silent.toString());
         assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
-        assertTrue(Files.exists(folder.resolve("silent.html")));
+        assertTrue(Files.exists(directory.resolve("silent.html")));
     }
 
     @Test
@@ -87,7 +87,7 @@ class ReportCommandTest {
         assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
         assertNull(run.json().get("report"));
         assertEquals("diverged", run.json().get("outcome"));
-        assertFalse(Files.exists(folder.resolve("other.html")));
+        assertFalse(Files.exists(directory.resolve("other.html")));
         assertEquals(ExitCode.DIVERGED, CliRun.toy("export", file.toString()).exit());
     }
 
@@ -95,8 +95,8 @@ class ReportCommandTest {
     void badInputIsOneLine() throws IOException {
         String file = greedy().toString();
         for (Map.Entry<List<String>, String> bad : Map.of(
-                List.of("report", folder.resolve("none.schedule").toString()), "there is no file",
-                List.of("report", file, "-o", folder + "/./greedy.schedule"), "--output would replace the schedule",
+                List.of("report", directory.resolve("none.schedule").toString()), "there is no file",
+                List.of("report", file, "-o", directory + "/./greedy.schedule"), "--output would replace the schedule",
                 List.of("report", file, "-o", ""), "--output is empty",
                 List.of("report", schedule("empty.schedule", HEAD + "\n").toString()), "the schedule has no events",
                 List.of("report", schedule("n9.schedule", HEAD + "\nboot n9\n").toString()),
@@ -117,19 +117,19 @@ class ReportCommandTest {
         CliRun printed = CliRun.toy("export", file);
         assertEquals(ExitCode.OK, printed.exit(), printed.toString());
         assertTrue(printed.out().startsWith("{\"heddleEvents\":1,"), printed.out());
-        Path written = folder.resolve("toy.log");
+        Path written = directory.resolve("toy.log");
         CliRun toFile = CliRun.toy("export", file, "-o", written.toString());
         assertEquals("", toFile.out());
         assertTrue(Files.readString(written).startsWith("{\"heddleEvents\":1,"));
         Map<?, ?> events = CliRun.toy("export", file, "--json").json();
         assertEquals("toy", events.get("target"));
         assertEquals(6, ((List<?>) events.get("steps")).size());
-        assertEquals("error", CliRun.toy("export", folder.resolve("none").toString(), "--json").json().get("outcome"));
+        assertEquals("error", CliRun.toy("export", directory.resolve("none").toString(), "--json").json().get("outcome"));
     }
 
     @Test
     void jsonIsOneObjectEvenWhereTheExportGoesToAFile() throws IOException {
-        Path written = folder.resolve("events.json");
+        Path written = directory.resolve("events.json");
         CliRun run = CliRun.toy("export", greedy().toString(), "--json", "-o", written.toString());
         assertEquals(written.toString(), run.json().get("export"));
         assertEquals("toy", ((Map<?, ?>) CliRun.json(Files.readString(written))).get("target"));

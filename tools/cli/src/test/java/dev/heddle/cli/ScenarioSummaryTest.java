@@ -17,17 +17,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The campaign page and the pages of its finds are consistent and link to each other. */
+/** The search page and the pages of its failures are consistent and link to each other. */
 class ScenarioSummaryTest {
-    /** The output folder of a campaign shared by several tests. */
-    private static Path campaign;
+    /** The output directory of a search shared by several tests. */
+    private static Path search;
 
     @TempDir
     private Path out;
 
     @BeforeAll
     static void fuzz(@TempDir Path out) {
-        campaign = run(out, "toy-greedy-45+tired-47-1", "--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED,
+        search = run(out, "toy-greedy-45+tired-47-1", "--bug", ToyTargets.GREEDY, "--bug", ToyTargets.TIRED,
                 "--keep-going", "--executions", "200");
     }
 
@@ -47,9 +47,9 @@ class ScenarioSummaryTest {
 
     @Test
     void everyScheduleOfTheRunCanBeOpened() throws IOException {
-        String html = Files.readString(campaign.resolve("index.html"));
+        String html = Files.readString(search.resolve("index.html"));
         List<String> schedules;
-        try (Stream<Path> files = Files.list(campaign)) {
+        try (Stream<Path> files = Files.list(search)) {
             schedules = files.map(file -> file.getFileName().toString()).filter(f -> f.endsWith(".schedule")).toList();
         }
         assertTrue(schedules.containsAll(List.of("found.schedule", "minimized-2.schedule", "other.schedule")),
@@ -62,7 +62,7 @@ class ScenarioSummaryTest {
 
     @Test
     void summaryListsOtherViolations() throws IOException {
-        Map<?, ?> summary = (Map<?, ?>) CliRun.json(Files.readString(campaign.resolve("summary.json")));
+        Map<?, ?> summary = (Map<?, ?>) CliRun.json(Files.readString(search.resolve("summary.json")));
         List<String> met = new ArrayList<>();
         for (Object find : (List<?>) summary.get("violations")) {
             String own = (String) ((Map<?, ?>) find).get("invariant");
@@ -76,26 +76,26 @@ class ScenarioSummaryTest {
 
     @Test
     void cardAndPageAgreeAndLinkToEachOther() throws IOException {
-        String html = Files.readString(campaign.resolve("index.html"));
+        String html = Files.readString(search.resolve("index.html"));
         for (String name : List.of("report.html", "found-2.html")) {
-            Map<?, ?> page = data(campaign.resolve(name));
+            Map<?, ?> page = data(search.resolve(name));
             Map<?, ?> first = (Map<?, ?>) ((Map<?, ?>) ((List<?>) page.get("executions")).get(0)).get("execution");
             Map<?, ?> violation = (Map<?, ?>) first.get("violation");
             String card = "<b><a href=\"" + name + "\">toy#" + violation.get("invariant") + "</a></b> "
                     + violation.get("detail") + " <details>";
             assertTrue(html.contains(card), card + " is not in " + html);
-            assertEquals("index.html", page.get("campaign"));
+            assertEquals("index.html", page.get("search"));
         }
     }
 
     @Test
-    void standalonePageHasNoCampaignLink() throws IOException {
+    void standalonePageHasNoSearchLink() throws IOException {
         Path run = run(out, "toy-greedy-45-1", "--bug", ToyTargets.GREEDY);
-        assertNull(data(run.resolve("report.html")).get("campaign"));
+        assertNull(data(run.resolve("report.html")).get("search"));
     }
 
     @Test
-    void showsWhyTheCampaignEnded() throws IOException {
+    void showsWhyTheSearchEnded() throws IOException {
         Path run = run(out, "toy-blocking-1", "--bug", ToyTargets.BLOCKING, "--keep-going", "--executions", "50");
         String html = Files.readString(run.resolve("index.html"));
         assertTrue(html.contains("rejected</span> <b>toy</b>"), html);
@@ -106,7 +106,7 @@ class ScenarioSummaryTest {
 
     @Test
     void theHeadlineCountsTheFailures() throws IOException {
-        assertTrue(Files.readString(campaign.resolve("index.html")).contains("<h1>2 kinds of failure</h1>"));
+        assertTrue(Files.readString(search.resolve("index.html")).contains("<h1>2 kinds of failure</h1>"));
         Path passed = run(out, "toy-none-1", "--executions", "5");
         assertTrue(Files.readString(passed.resolve("index.html")).contains("<h1>No violation</h1>"));
     }

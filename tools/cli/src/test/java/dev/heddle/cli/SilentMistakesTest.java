@@ -147,7 +147,7 @@ class SilentMistakesTest {
         Map<?, ?> result = (Map<?, ?>) CliRun.json(fuzz("noSubject", ExitCode.OK, " --json"));
         assertEquals(List.of("childless never saw an actor of the class SilentMistakes.PerRequest"),
                 result.get("notCovered"));
-        Path page = Path.of((String) result.get("campaign"));
+        Path page = Path.of((String) result.get("search"));
         expect(Files.readString(page), "handler <b>SilentMistakes.Desk.fallAsleep(ReceiveTimeout)</b>",
                 "idleAtNanos = System.nanoTime();", "childless</th><td>60</td>");
         assertFalse(Files.readString(page).contains("<b>SilentMistakes.Desk.createReceive"));

@@ -92,7 +92,7 @@ class TestCommandTest {
     void theFixedOrderPasses() {
         CliRun run = test("dev.heddle.cases.Own*Futures", "--executions", "1");
         assertEquals(ExitCode.OK, run.exit(), run.err());
-        assertTrue(run.out().startsWith("2 tests, in the fixed order: 2 passed"), run.out());
+        assertTrue(run.out().startsWith("2 tests, in the default schedule: 2 passed"), run.out());
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rolling upgrades between two class paths, each of which has its own copy of Akka. */
+/** Rolling upgrades between two classpaths, each of which has its own copy of Akka. */
 @Tag("long")
 class UpgradeTest {
     private static final String AKKA = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -94,7 +94,7 @@ class UpgradeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"readsActor, reads the Archive on a", "readsChangedAnswer, reads an answer of the class Receipt",
+    @CsvSource({"readsActor, reads the Archive on a", "readsChangedAnswer, reads a reply of the class Receipt",
         "sendsChangedCommand, does not fit the classes of the old version"})
     void anObjectThatCannotBeCopiedEndsTheSearch(String scenario, String message) {
         String text = fuzz(scenario, ExitCode.USAGE);

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.cli.targets.Catalog;
+import dev.heddle.explanationfiles.ExplanationFile;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.Campaign;
-import dev.heddle.harness.fuzz.CampaignOptions;
-import dev.heddle.harness.fuzz.CampaignResult;
+import dev.heddle.harness.fuzz.Search;
+import dev.heddle.harness.fuzz.SearchOptions;
+import dev.heddle.harness.fuzz.SearchResult;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Replayer;
@@ -39,7 +40,6 @@ import dev.heddle.minimizer.pass.Passes;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
-import dev.heddle.storyfiles.StoryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,7 +105,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
     }
 
     /**
-     * Asserts that each seed violates the invariant within the execution limit, that the find replays, and that there
+     * Asserts that each seed violates the invariant within the execution limit, that the failure replays, and that there
      * is no violation with the bug off.
      */
     public void breaks(String invariant, int seeds, long executions) {
@@ -123,7 +123,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
      * replays.
      */
     public Schedule find(String invariant, long seed, long executions) {
-        CampaignResult result = campaign(seed, executions);
+        SearchResult result = search(seed, executions);
         assertFalse(result.finds().isEmpty(), "seed " + seed + " finds nothing in " + executions + " executions");
         Schedule found = result.finds().get(0).schedule();
         Outcome outcome = result.finds().get(0).outcome();
@@ -155,7 +155,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
 
     /** Asserts that fuzzing finds no violation. */
     public void isSilent(long executions) {
-        CampaignResult result = campaign(1, executions);
+        SearchResult result = search(1, executions);
         assertEquals(List.of(), result.finds());
         assertEquals(executions, result.tally().executions());
     }
@@ -174,13 +174,13 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         }
     }
 
-    /** Asserts that each saved schedule reproduces its violation and its story, and passes with its bug off. */
-    static void keptSchedulesReplay(String folder) throws IOException, ScheduleException {
+    /** Asserts that each saved schedule reproduces its violation and its explanation, and passes with its bug off. */
+    static void keptSchedulesReplay(String directory) throws IOException, ScheduleException {
         List<Path> files;
-        try (Stream<Path> all = Files.list(Path.of("../..", folder, "schedules"))) {
+        try (Stream<Path> all = Files.list(Path.of("../..", directory, "schedules"))) {
             files = all.filter(file -> file.toString().endsWith(".schedule")).sorted().toList();
         }
-        assertFalse(files.isEmpty(), folder);
+        assertFalse(files.isEmpty(), directory);
         for (Path file : files) {
             Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
             Header header = schedule.header();
@@ -189,8 +189,8 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
                 assertTrue(outcome instanceof Outcome.Violated v
                         && v.violation().sameShape(header.violation()), file + ": " + outcome);
                 TargetFactory factory = factory(header.target());
-                StoryFile.check(file, ResolvedTarget.open(() -> factory, header, "")
-                        .story(schedule, ((Outcome.Violated) outcome).violation()).lines());
+                ExplanationFile.check(file, ResolvedTarget.open(() -> factory, header, "")
+                        .explanation(schedule, ((Outcome.Violated) outcome).violation()).lines());
             }
             if (header.bugs().isEmpty()) {
                 continue;
@@ -207,8 +207,8 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         return new Replayer(target, target.invariants(List.copyOf(ids(target))), header);
     }
 
-    /** Runs executions until the first find. */
-    public CampaignResult campaign(long seed, long executions) {
+    /** Runs executions until the first failure. */
+    public SearchResult search(long seed, long executions) {
         Target target = target(header.nodes());
         Preferences wants = target.preferences();
         Header h = header;
@@ -218,7 +218,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         FuzzSettings settings = new FuzzSettings(
                 target.workload(), target.clients(), wants.commands(), faults(target),
                 weights(target));
-        return new Campaign(() -> target(h.nodes()), new CampaignOptions(
+        return new Search(() -> target(h.nodes()), new SearchOptions(
                 own, ids(target), options(own), Strategies.all().get(0), settings, executions,
                 Long.MAX_VALUE, 1, false))
                 .run(() -> {});

@@ -17,7 +17,7 @@ class DiningPhilosophersTest {
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/dining-philosophers");
     }

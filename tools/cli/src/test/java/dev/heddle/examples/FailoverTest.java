@@ -21,7 +21,7 @@ class FailoverTest {
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/failover");
     }

@@ -62,7 +62,7 @@ class FailureModelsTest {
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/failure-models");
     }

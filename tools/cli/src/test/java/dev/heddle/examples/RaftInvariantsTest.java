@@ -63,7 +63,7 @@ class RaftInvariantsTest {
 
     /** The saved schedules cover bugs that fuzzing rarely finds. */
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void savedSchedulesReproduceTheirBugs() throws IOException, ScheduleException {
         Bundled.keptSchedulesReplay("raft-target");
     }

@@ -24,7 +24,7 @@ class ReliableBroadcastTest {
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/reliable-broadcast");
     }

@@ -24,7 +24,7 @@ class TwoPhaseCommitTest {
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/two-phase-commit");
     }

@@ -35,7 +35,7 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
             TaskProvider<Test> heddleTest = project.getTasks().register(TASK, Test.class, task -> {
                 build.enclose(task);
                 task.setGroup("verification");
-                task.setDescription("Runs the tests in many orders, and explains those that are flaky.");
+                task.setDescription("Runs the tests in many schedules, and explains those that are flaky.");
             });
             // The build script may configure the two tasks in any order.
             project.afterEvaluate(evaluated -> heddleTest.configure(task -> configure(project, task)));
@@ -54,11 +54,11 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
         // The result also depends on saved schedules, fresh seeds and time budgets.
         task.getOutputs().upToDateWhen(any -> false);
         prepareJvm(task);
-        showStories(task.getTestLogging());
+        showExplanations(task.getTestLogging());
         task.addTestListener(new SuiteFailures());
     }
 
-    /** Appends only the libraries that a class path lacks, so that the tests see only the project's own versions. */
+    /** Appends only the libraries that a classpath lacks, so that the tests see only the project's own versions. */
     private static FileCollection withMissing(FileCollection classPath, FileCollection libraries) {
         return classPath.plus(libraries.filter(
                 jar -> classPath.getFiles().stream().noneMatch(own -> artifactId(own).equals(artifactId(jar)))));
@@ -102,8 +102,8 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
         });
     }
 
-    /** Shows the messages of failures, which contain the stories, and Heddle's progress and summary. */
-    private static void showStories(TestLogging logging) {
+    /** Shows the messages of failures, which contain the explanations, and Heddle's progress and summary. */
+    private static void showExplanations(TestLogging logging) {
         logging.setExceptionFormat(TestExceptionFormat.FULL);
         logging.getEvents().addAll(List.of(TestLogEvent.FAILED, TestLogEvent.STANDARD_ERROR));
     }

@@ -13,7 +13,7 @@ import org.gradle.api.tasks.testing.junitplatform.JUnitPlatformOptions;
 
 /**
  * The settings that one test task takes from another. Values that the build has given to the inheriting task have
- * precedence, except for the encoding, the locale and the temporary folder. Exclusions add up.
+ * precedence, except for the encoding, the locale and the temporary directory. Exclusions add up.
  */
 record InheritedSettings(Test from, Test to) {
     private static final String MANAGED_PROPERTY =
@@ -37,7 +37,7 @@ record InheritedSettings(Test from, Test to) {
 
     private void inheritJvm() {
         to.getJavaLauncher().convention(from.getJavaLauncher());
-        // Gradle keeps the encoding, the locale and the temporary folder apart from the other system properties.
+        // Gradle keeps the encoding, the locale and the temporary directory apart from the other system properties.
         from.getAllJvmArgs().stream().filter(argument -> argument.matches(MANAGED_PROPERTY))
                 .map(argument -> argument.substring("-D".length()).split("=", 2))
                 .forEach(property -> to.systemProperty(property[0], property.length > 1 ? property[1] : ""));

@@ -38,23 +38,23 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
         heddleTest.dependsOn(start).finalizedBy(end);
     }
 
-    /** @param action gets the result folders of the projects whose tests this build runs */
+    /** @param action gets the result directories of the projects whose tests this build runs */
     private static TaskProvider<Task> task(TaskContainer tasks, String name, Action<List<File>> action) {
         return tasks.getNames().contains(name) ? tasks.named(name) : tasks.register(name, task -> {
-            List<File> folders = new ArrayList<>();
+            List<File> directories = new ArrayList<>();
             task.getProject().getGradle().getTaskGraph().whenReady(graph -> {
                 for (Task other : graph.getAllTasks()) {
                     if (other instanceof Test test && test.getName().equals(HeddleGradlePlugin.TASK)) {
-                        folders.add(new File(test.getWorkingDir(), "build/heddle/test"));
+                        directories.add(new File(test.getWorkingDir(), "build/heddle/test"));
                     }
                 }
             });
-            task.doLast(running -> action.execute(folders));
+            task.doLast(running -> action.execute(directories));
         });
     }
 
-    private static void deleteEarlierResults(List<File> folders) {
-        for (File file : results(folders)) {
+    private static void deleteEarlierResults(List<File> directories) {
+        for (File file : results(directories)) {
             try {
                 Files.delete(file.toPath());
             } catch (IOException e) {
@@ -63,16 +63,16 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
         }
     }
 
-    private static void requireResults(List<File> folders) {
-        if (results(folders).isEmpty()) {
+    private static void requireResults(List<File> directories) {
+        if (results(directories).isEmpty()) {
             throw new GradleException(
                     "no test ran in Heddle; see the errors above, or run heddleTest in a project that has tests");
         }
     }
 
-    /** Returns the files of the summaries. Saved schedules are in subfolders. */
-    private static List<File> results(List<File> folders) {
-        return folders.stream().distinct().map(folder -> folder.listFiles(File::isFile)).filter(Objects::nonNull)
+    /** Returns the files of the summaries. Saved schedules are in subdirectories. */
+    private static List<File> results(List<File> directories) {
+        return directories.stream().distinct().map(directory -> directory.listFiles(File::isFile)).filter(Objects::nonNull)
                 .flatMap(files -> List.of(files).stream()).toList();
     }
 }

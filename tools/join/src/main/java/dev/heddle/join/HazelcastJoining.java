@@ -13,8 +13,8 @@ import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.search.CampaignSettings;
 import dev.heddle.runner.search.Joining;
+import dev.heddle.runner.search.SearchPlan;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -33,8 +33,8 @@ public final class HazelcastJoining implements Joining {
     private static final int COPIES = 6;
 
     @Override
-    public SharedCampaign join(
-            List<String> hosts, String address, CampaignSettings settings, Consumer<String> notes) {
+    public SharedSearch join(
+            List<String> hosts, String address, SearchPlan settings, Consumer<String> notes) {
         boolean kubernetes = hosts.equals(List.of("kubernetes"));
         Handshake handshake = new Handshake(System.getenv(SECRET), notes);
         String[] own = address.split(":", 2);
@@ -62,7 +62,7 @@ public final class HazelcastJoining implements Joining {
         try {
             IMap<String, String> others = hazelcast.getMap("settings");
             settings.compare((name, value) -> Objects.requireNonNullElse(others.putIfAbsent(name, value), value));
-            return new JoinedCampaign(hazelcast, settings.id());
+            return new JoinedSearch(hazelcast, settings.id());
         } catch (UsageException e) {
             hazelcast.shutdown();
             throw e;

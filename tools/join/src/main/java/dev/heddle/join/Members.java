@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The processes of a shared campaign, and their shared state. */
+/** The processes of a shared search, and their shared state. */
 final class Members {
     /** The name of the attribute that identifies a process, even after a partition of the network. */
     static final String ID = "id";
@@ -20,7 +20,7 @@ final class Members {
     private static final String STATE = "state";
 
     private final HazelcastInstance hazelcast;
-    private final IMap<String, String> campaign;
+    private final IMap<String, String> search;
     /** The number of executions that each current or former process has finished, by process id. */
     private final IMap<String, Long> finished;
     private final String id;
@@ -29,13 +29,13 @@ final class Members {
     private String last;
 
     /**
-     * @param campaign the campaign's id. It keeps campaigns apart if processes each began their own before connecting.
-     * @param begin the initial state, used if the campaign is new
+     * @param search the search's id. It keeps searches apart if processes each began their own before connecting.
+     * @param begin the initial state, used if the search is new
      */
-    Members(HazelcastInstance hazelcast, String campaign, CampaignState begin) {
+    Members(HazelcastInstance hazelcast, String search, SearchState begin) {
         this.hazelcast = hazelcast;
-        this.campaign = hazelcast.getMap(campaign);
-        finished = hazelcast.getMap(campaign + " finished");
+        this.search = hazelcast.getMap(search);
+        finished = hazelcast.getMap(search + " finished");
         id = hazelcast.getCluster().getLocalMember().getAttribute(ID);
         last = JsonMapper.DEFAULT.write(begin);
     }
@@ -83,14 +83,14 @@ final class Members {
      *
      * @param change may be called several times
      */
-    synchronized CampaignState update(UnaryOperator<CampaignState> change) {
+    synchronized SearchState update(UnaryOperator<SearchState> change) {
         while (true) {
-            String old = connected(() -> campaign.get(STATE), last);
-            CampaignState changed =
-                    change.apply(JsonMapper.DEFAULT.read(old == null ? last : old, CampaignState.class));
+            String old = connected(() -> search.get(STATE), last);
+            SearchState changed =
+                    change.apply(JsonMapper.DEFAULT.read(old == null ? last : old, SearchState.class));
             String text = JsonMapper.DEFAULT.write(changed);
             boolean done = text.equals(old) || connected(
-                    () -> old == null ? campaign.putIfAbsent(STATE, text) == null : campaign.replace(STATE, old, text),
+                    () -> old == null ? search.putIfAbsent(STATE, text) == null : search.replace(STATE, old, text),
                     !hazelcast.getLifecycleService().isRunning());
             if (done) {
                 last = text;

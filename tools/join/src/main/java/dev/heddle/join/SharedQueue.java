@@ -1,12 +1,12 @@
 package dev.heddle.join;
 
-import dev.heddle.harness.fuzz.CampaignOptions;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.join.CampaignState.Block;
-import dev.heddle.join.CampaignState.Request;
+import dev.heddle.join.SearchState.Block;
+import dev.heddle.join.SearchState.Request;
 import dev.heddle.runner.search.RepeatedFinds;
 import java.util.Map;
 import java.util.Optional;
@@ -16,17 +16,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 
 /**
- * This process's queue in a shared campaign. Hands out blocks of executions, and finally the finds of other processes,
+ * This process's queue in a shared search. Hands out blocks of executions, and finally the failures of other processes,
  * to confirm them.
  */
 final class SharedQueue implements ExecutionQueue {
     private final Members members;
-    private final CampaignOptions options;
+    private final SearchOptions options;
     private final long startNanos = WallClock.nanos();
-    /** The campaign's elapsed time when this process joined. */
+    /** The search's elapsed time when this process joined. */
     private final long earlierNanos;
     private final Map<Thread, Worker> workers = new ConcurrentHashMap<>();
-    /** This process's lowest execution of each kind of find. */
+    /** This process's lowest execution of each kind of failure. */
     private final Map<String, Long> finds = new ConcurrentSkipListMap<>();
     /** This process's lowest find after which no later execution is needed. */
     private volatile Map.Entry<String, Long> last;
@@ -35,7 +35,7 @@ final class SharedQueue implements ExecutionQueue {
     private volatile long bound;
     private volatile boolean stopped;
 
-    SharedQueue(Members members, CampaignOptions options) {
+    SharedQueue(Members members, SearchOptions options) {
         this.members = members;
         this.options = options;
         earlierNanos = members.update(state -> state).nanos();
@@ -56,7 +56,7 @@ final class SharedQueue implements ExecutionQueue {
             }
             Set<String> running = members.running();
             Request request = worker.request(earlierNanos + WallClock.nanos() - startNanos);
-            CampaignState state = update(campaign -> (isOver(request) ? campaign.timeIsUp(request.nanos()) : campaign)
+            SearchState state = update(search -> (isOver(request) ? search.timeIsUp(request.nanos()) : search)
                     .next(request, other -> running.contains(other.replaceFirst("/.*", ""))));
             Optional<Block> block = state.block(worker.name);
             if (block.isPresent()) {
@@ -64,7 +64,7 @@ final class SharedQueue implements ExecutionQueue {
             } else if (state.over()) {
                 return repeated(state).next();
             } else {
-                JoinedCampaign.sleep();
+                JoinedSearch.sleep();
             }
         }
         return -1;
@@ -74,7 +74,7 @@ final class SharedQueue implements ExecutionQueue {
         return request.nanos() > options.timeNanos();
     }
 
-    private synchronized RepeatedFinds repeated(CampaignState state) {
+    private synchronized RepeatedFinds repeated(SearchState state) {
         if (repeated == null) {
             repeated = new RepeatedFinds(
                     state.finds().values().stream().filter(find -> !finds.containsValue(find)).sorted().toList());
@@ -96,11 +96,11 @@ final class SharedQueue implements ExecutionQueue {
             last = Map.entry(kind, find.execution());
         }
         if (isLast || isNew) {
-            // The worker may hang, and then never finish its block. All executions before the find are done.
+            // The worker may hang, and then never finish its block. All executions before the failure are done.
             Block finished = workers.values().stream()
                     .filter(worker -> isLast && worker.next == find.execution() + 1)
                     .map(worker -> worker.block).findFirst().orElse(null);
-            update(campaign -> campaign.without(finished));
+            update(search -> search.without(finished));
         }
     }
 
@@ -111,23 +111,23 @@ final class SharedQueue implements ExecutionQueue {
 
     /** Compares the budget with the processes' own counts, so that a wrong shared state cannot end in a pass. */
     Optional<String> lostExecutions() {
-        CampaignState state = members.update(campaign -> campaign);
+        SearchState state = members.update(search -> search);
         long needed = state.nanos() > options.timeNanos() ? state.bound() : options.executions();
         long finished = members.finished();
         return finished >= needed ? Optional.empty()
                 : Optional.of("the joined processes have finished only " + Quantity.of(finished, "execution")
-                        + ", which is less than the budget; run the campaign again");
+                        + ", which is less than the budget; run the search again");
     }
 
-    /** Returns the kinds of finds of this process. */
+    /** Returns the kinds of failures of this process. */
     Set<String> kinds() {
         return finds.keySet();
     }
 
     /** Updates the shared state, adding the local finds again in case they were lost. */
-    private CampaignState update(UnaryOperator<CampaignState> change) {
-        CampaignState state = members.update(campaign -> {
-            CampaignState known = campaign;
+    private SearchState update(UnaryOperator<SearchState> change) {
+        SearchState state = members.update(search -> {
+            SearchState known = search;
             for (Map.Entry<String, Long> find : finds.entrySet()) {
                 known = known.found(find.getKey(), find.getValue(), false);
             }
@@ -156,12 +156,12 @@ final class SharedQueue implements ExecutionQueue {
             block = new Block(0, 0, name);
         }
 
-        Request request(long campaignNanos) {
+        Request request(long searchNanos) {
             long last = block.to() - block.from();
             long nanos = Math.max(1, WallClock.nanos() - startNanos);
             // Blocks grow slowly, since the first executions take longer than later ones.
             long size = Math.max(1, (long) (last * Math.min(4, wantedNanos / nanos)));
-            return new Request(name, block, size, campaignNanos);
+            return new Request(name, block, size, searchNanos);
         }
 
         void begin(Block given, int numberOfWorkers) {

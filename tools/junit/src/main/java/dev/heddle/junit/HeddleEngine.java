@@ -79,7 +79,7 @@ public final class HeddleEngine implements TestEngine {
                 : CLAIMED.stream().anyMatch(type -> (owner + "$").startsWith(type + "$"));
     }
 
-    /** Keeps the other engines from running the same tests on the plain runtime. */
+    /** Keeps the other engines from running the same tests without Heddle. */
     public static final class OtherEngines implements PostDiscoveryFilter {
         /** Called by the JUnit Platform. */
         public OtherEngines() {}

@@ -37,7 +37,7 @@ public @interface HeddleTest {
     /** The time limit of the search; 0 for no limit. */
     long timeSeconds() default 0;
 
-    /** The time limit for minimizing a find; 0 for no limit. */
+    /** The time limit for minimizing a failure; 0 for no limit. */
     long minimizeTimeSeconds() default 0;
 
     /** The number of nodes; 0 for the scenario's fixed number, or else 4. */
@@ -73,7 +73,7 @@ public @interface HeddleTest {
     /** The number of workers. It does not change the result. */
     int jobs() default 1;
 
-    /** The folder of schedules that are replayed first, relative to the project. */
+    /** The directory of schedules that are replayed first, relative to the project. */
     String corpus() default "src/test/heddle";
 
     /** Any other settings, each {@code NAME=VALUE}, such as {@code rounds=3} or {@code accept=known.txt}. */

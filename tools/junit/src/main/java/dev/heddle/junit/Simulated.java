@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs an ordinary JUnit 5 test, or all tests of a class, under Heddle's scheduler and in many orders. The test fails
+ * Runs an ordinary JUnit 5 test, or all tests of a class, under Heddle's scheduler and in many schedules. The test fails
  * if it fails in any of them.
  *
  * <p>The property {@code heddle.schedule} replays a saved order, in which breakpoints work as usual. The properties

@@ -48,7 +48,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
             type = type.getEnclosingClass();
         }
         String test = name;
-        // The build may have left out the other tests of the class, so only this one may run on the plain runtime.
+        // The build may have left out the other tests of the class, so only this one may run without Heddle.
         List<TestVerdict> own = verdicts(type, test, context).stream()
                 .filter(verdict -> TestSelection.method(verdict.test()).equals(test)
                         || verdict.test().equals(TestProgress.FIXTURE))

@@ -40,7 +40,7 @@ class BuildSummaryTest {
         Files.deleteIfExists(OUT.resolve(Shard.WHOLE.fileName()));
         run("1/1", One.class, Two.class, One.class);
 
-        String summary = "2 tests, in the fixed order: 2 passed";
+        String summary = "2 tests, in the default schedule: 2 passed";
         assertEquals("### Heddle: " + summary + "\n", Files.readString(OUT.resolve("summary.md")));
         assertTrue(Files.readString(OUT.resolve("index.html")).contains(summary));
     }

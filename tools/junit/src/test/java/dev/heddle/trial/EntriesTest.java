@@ -66,14 +66,14 @@ import sbt.testing.TestSelector;
 @SetSystemProperty(key = "heddle.executions", value = "30")
 @ClearSystemProperty(key = EntriesTest.TRACES)
 class EntriesTest {
-    /** The property with the folder in which a test leaves a file if it runs for real. */
+    /** The property with the directory in which a test leaves a file if it runs for real. */
     static final String TRACES = "traces";
 
     @TempDir
     private Path traces;
 
     @BeforeEach
-    void publishFolder() {
+    void publishDirectory() {
         System.setProperty(TRACES, traces.toString());
     }
 
@@ -276,8 +276,8 @@ class EntriesTest {
 
     @Test
     @ClearSystemProperty(key = "heddle.schedule")
-    void theAnnotationIgnoresTheScheduleOfAnotherClass(@TempDir Path folder) throws IOException {
-        System.setProperty("heddle.schedule", Files.writeString(folder.resolve("other.schedule"),
+    void theAnnotationIgnoresTheScheduleOfAnotherClass(@TempDir Path directory) throws IOException {
+        System.setProperty("heddle.schedule", Files.writeString(directory.resolve("other.schedule"),
                 "heddle-schedule 2\ntarget: test:Other#test\nnodes: 1\nnetwork: fifo\nseed: 0\n\n").toString());
 
         assertEquals("FAILED", launch(Annotated.class).get("races"));

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /**
  * Runs Heddle's command line in a separate JVM.
  *
- * @param classPath the class path of Heddle itself
+ * @param classPath the classpath of Heddle itself
  * @param flags the flags of the JVM
  * @param log receives the lines of standard error
  */
@@ -52,11 +52,11 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
     /**
      * The surroundings of a JVM.
      *
-     * @param folder the working directory, to which printed paths are relative
+     * @param directory the working directory, to which printed paths are relative
      */
-    record Host(Path javaHome, Path folder, Map<String, String> environment) {
-        static Host ofMaven(Path folder) {
-            return new Host(Path.of(System.getProperty("java.home")), folder, System.getenv());
+    record Host(Path javaHome, Path directory, Map<String, String> environment) {
+        static Host ofMaven(Path directory) {
+            return new Host(Path.of(System.getProperty("java.home")), directory, System.getenv());
         }
     }
 
@@ -81,7 +81,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
         try {
             Process process = builder(arguments).redirectOutput(output.toFile()).start();
             CompletableFuture<Void> logged = new CompletableFuture<>();
-            // Ctrl-C reaches both JVMs. Without this hook, Maven would end before Heddle has reported its finds.
+            // Ctrl-C reaches both JVMs. Without this hook, Maven would end before Heddle has reported its failures.
             Runtime.getRuntime().addShutdownHook(
                     new Thread(() -> logged.completeOnTimeout(null, REPORTING_SECONDS, TimeUnit.SECONDS).join()));
             try {
@@ -143,7 +143,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
         command.add(String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList()));
         command.add("dev.heddle.cli.Main");
         command.addAll(arguments);
-        // A file has room for any class path, and keeps properties with passwords out of the list of processes.
+        // A file has room for any classpath, and keeps properties with passwords out of the list of processes.
         Path file = Files.createTempFile("heddle-arguments-", "");
         file.toFile().deleteOnExit();
         Files.write(file, command.stream().map(CommandLine::quoted).toList(), Charset.defaultCharset());
@@ -153,7 +153,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
         builder.environment().putAll(host.environment);
         // Heddle's JVM ends itself if Maven is killed.
         builder.environment().put("HEDDLE_PARENT_PID", Long.toString(ProcessHandle.current().pid()));
-        return builder.directory(host.folder.toFile());
+        return builder.directory(host.directory.toFile());
     }
 
     private static String quoted(String word) {

@@ -89,11 +89,11 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             List<TestRunner> runners = TestRunner.of(project(), runners());
             int first = firstRunner(runners.size());
             for (int i = first; i < runners.size() && (schedule == null || results.isEmpty()); i++) {
-                Path folder = base().resolve(out()).resolve(goalName() + (results.isEmpty() ? "" : "-" + (i + 1)));
-                Optional<ResultJson> result = run(runners.get(i), folder, runners.size() - i);
+                Path directory = base().resolve(out()).resolve(goalName() + (results.isEmpty() ? "" : "-" + (i + 1)));
+                Optional<ResultJson> result = run(runners.get(i), directory, runners.size() - i);
                 Optional<TestRunner> recent = runners.get(i).forJunit5(project());
                 if (result.isEmpty() && recent.isPresent()) {
-                    result = run(recent.get(), folder, runners.size() - i);
+                    result = run(recent.get(), directory, runners.size() - i);
                 }
                 result.ifPresent(results::add);
             }
@@ -109,7 +109,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         end(false);
     }
 
-    /** Returns the index of the execution in whose folder the schedule was saved, or else 0. */
+    /** Returns the index of the execution in whose directory the schedule was saved, or else 0. */
     private int firstRunner(int runners) {
         return IntStream.range(0, schedule == null ? 0 : runners)
                 .filter(i -> schedule.contains("/" + goalName() + "-" + (i + 1) + "/")).findFirst().orElse(0);
@@ -120,7 +120,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
      *
      * @param remaining the number of executions that share the module's remaining time
      */
-    private Optional<ResultJson> run(TestRunner runner, Path folder, int remaining)
+    private Optional<ResultJson> run(TestRunner runner, Path directory, int remaining)
             throws IOException, MojoExecutionException {
         long startNanos = WallClock.nanos();
         getLog().info("asking " + runner.name() + " for its tests and their settings; it runs none of them");
@@ -132,7 +132,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 return Optional.empty();
             }
             Path selected = Files.write(temporary.resolve("tests"), launch.tests());
-            ResultJson result = heddle(options(launch, folder).put("--selected", selected)
+            ResultJson result = heddle(options(launch, directory).put("--selected", selected)
                     .put("--without-class", launch.unsupported().stream().findFirst().orElse(null))
                     .put("--time", timeLeft(remaining)).putAll("--classpath", classPath(launch, temporary)), launch,
                     List.of("-Dheddle.replay=" + replayCommand(), "-Dheddle.module=" + base()));
@@ -141,7 +141,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 throw new MojoExecutionException(result.text("message"));
             }
             getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
-            Path saved = folder.resolve(shard().fileName());
+            Path saved = directory.resolve(shard().fileName());
             results().add(saved, result, WallClock.nanos() - startNanos);
             return Optional.of(result);
         } finally {
@@ -149,19 +149,19 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         }
     }
 
-    /** Returns the class path of the tests, which stands in for the module path of a project that has one. */
+    /** Returns the classpath of the tests, which stands in for the module path of a project that has one. */
     private List<String> classPath(TestLaunch launch, Path temporary) throws IOException {
         List<String> entries = new ArrayList<>(launch.classPath());
         Build build = project().getBuild();
         if (Stream.of(build.getOutputDirectory(), build.getTestOutputDirectory()).anyMatch(ModuleServices::isModule)) {
-            getLog().info("the modules run on the class path, so a test of their names or their encapsulation fails");
+            getLog().info("the modules run on the classpath, so a test of their names or their encapsulation fails");
             entries.add(ModuleServices.write(entries, temporary.resolve("services")).toString());
         }
         return entries;
     }
 
-    private Options options(TestLaunch launch, Path folder) {
-        boolean relative = modules().size() == 1 && Path.of(launch.folder()).equals(base());
+    private Options options(TestLaunch launch, Path directory) {
+        boolean relative = modules().size() == 1 && Path.of(launch.directory()).equals(base());
         Function<Path, Path> shown = path -> relative ? relative(path) : base().resolve(path);
         // The time is divided among the modules.
         SettingValues own = values().without(Settings.TIME).with(Settings.CORPUS, shown.apply(corpus()));
@@ -173,7 +173,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                     shown.apply(Path.of(schedule)));
         }
         return new Options("test").add(own.arguments(supportedSettings())).put("--reports", reports())
-                .put("--out", shown.apply(folder));
+                .put("--out", shown.apply(directory));
     }
 
     /** Returns this module's share of the time, or null. A module gets more if it has more files of tests. */
@@ -218,7 +218,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 Path.of(project().getBuild().getTestOutputDirectory(), target.group(1).replace('.', '/') + ".class"));
         return modules().stream().filter(module -> !module.getPackaging().equals("pom"))
                 .map(module -> module.getBasedir().toPath())
-                .filter(folder -> folder.resolve(file).startsWith(folder) && Files.exists(folder.resolve(file)))
+                .filter(directory -> directory.resolve(file).startsWith(directory) && Files.exists(directory.resolve(file)))
                 .max(Comparator.comparingInt(Path::getNameCount)).map(base()::equals).orElse(hasClass);
     }
 
@@ -259,7 +259,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         List<ResultJson> all = results().all();
         if (modules().size() > 1 && schedule == null && !all.isEmpty()) {
             ResultJson sum = heddle(new Options("merge").add(shard().isShard() ? List.of("--partial") : List.of())
-                    .put("--out", summaryFolder(goalName()))
+                    .put("--out", summaryDirectory(goalName()))
                     .add(results().files().stream().map(Path::toString).toList()));
             getLog().info("all modules: " + sum.text("message") + "; as Markdown in " + sum.text("markdown"));
             results().failDeferred(session().getResult(), project());

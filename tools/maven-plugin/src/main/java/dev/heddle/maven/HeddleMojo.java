@@ -67,11 +67,11 @@ abstract class HeddleMojo extends AbstractMojo {
     @Parameter
     private Map<String, String> settings = new TreeMap<>();
 
-    /** The folder for the files of the runs. */
+    /** The directory for the files of the runs. */
     @Parameter(property = "heddle.out", defaultValue = "${project.build.directory}/heddle")
     private File out;
 
-    /** The folder for reports: XML in Surefire's format, and a summary in Markdown. */
+    /** The directory for reports: XML in Surefire's format, and a summary in Markdown. */
     @Parameter(property = "heddle.reports", defaultValue = "${project.build.directory}/heddle-reports")
     private File reports;
 
@@ -150,7 +150,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return commandLine(flags).run(complete(options.add(List.of("--json"))));
     }
 
-    /** Runs a CLI command that needs no class path. Returns its JSON. */
+    /** Runs a CLI command that needs no classpath. Returns its JSON. */
     final ResultJson heddle(Options options) throws IOException {
         return commandLine(CommandLine.SHORT_RUN).run(options.add(List.of("--json")).list());
     }
@@ -159,7 +159,7 @@ abstract class HeddleMojo extends AbstractMojo {
     final ResultJson heddle(Options options, TestLaunch launch, List<String> more) throws IOException {
         List<String> flags = Stream.concat(launch.flags().stream(), more.stream()).toList();
         CommandLine.Host host =
-                new CommandLine.Host(Path.of(launch.javaHome()), Path.of(launch.folder()), launch.environment());
+                new CommandLine.Host(Path.of(launch.javaHome()), Path.of(launch.directory()), launch.environment());
         return commandLine(flags, host).run(options.add(List.of("--json")).list());
     }
 
@@ -269,20 +269,20 @@ abstract class HeddleMojo extends AbstractMojo {
         return relative(values.get(Settings.CORPUS));
     }
 
-    /** Deletes a goal's summaries of a module and of the whole build. Saved schedules are in subfolders, and stay. */
+    /** Deletes a goal's summaries of a module and of the whole build. Saved schedules are in subdirectories, and stay. */
     final void deleteSummaries(String goal, MavenProject module) throws IOException {
-        EarlierResults.delete(summaryFolder(goal), any -> true);
+        EarlierResults.delete(summaryDirectory(goal), any -> true);
         Path runs = module.getBasedir().toPath().resolve(out());
-        try (Stream<Path> folders = Files.isDirectory(runs) ? Files.list(runs) : Stream.of()) {
-            for (Path folder : folders.toList()) {
-                if (folder.getFileName().toString().matches(goal + "(-\\d+)?")) {
-                    EarlierResults.delete(folder, any -> true);
+        try (Stream<Path> directories = Files.isDirectory(runs) ? Files.list(runs) : Stream.of()) {
+            for (Path directory : directories.toList()) {
+                if (directory.getFileName().toString().matches(goal + "(-\\d+)?")) {
+                    EarlierResults.delete(directory, any -> true);
                 }
             }
         }
     }
 
-    final Path summaryFolder(String goal) {
+    final Path summaryDirectory(String goal) {
         return Path.of(session.getExecutionRootDirectory(), "target", "heddle", goal + "-summary");
     }
 

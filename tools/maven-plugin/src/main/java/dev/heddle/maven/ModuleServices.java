@@ -11,24 +11,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The services that {@code module-info.java} provides, in the form in which a class path declares them. */
+/** The services that {@code module-info.java} provides, in the form in which a classpath declares them. */
 final class ModuleServices {
     private ModuleServices() {}
 
-    /** Returns true if a folder of classes is a module. */
-    static boolean isModule(String folder) {
-        return Files.exists(Path.of(folder, "module-info.class"));
+    /** Returns true if a directory of classes is a module. */
+    static boolean isModule(String directory) {
+        return Files.exists(Path.of(directory, "module-info.class"));
     }
 
-    /** Declares the services of a class path's modules in a folder, which can then be added to that class path. */
-    static Path write(List<String> classPath, Path folder) throws IOException {
-        Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+    /** Declares the services of a classpath's modules in a directory, which can then be added to that classpath. */
+    static Path write(List<String> classPath, Path directory) throws IOException {
+        Path services = Files.createDirectories(directory.resolve("META-INF/services"));
         for (String entry : classPath) {
             for (ModuleDescriptor.Provides provides : providedBy(entry)) {
                 Files.write(services.resolve(provides.service()), provides.providers(), CREATE, APPEND);
             }
         }
-        return folder;
+        return directory;
     }
 
     private static List<ModuleDescriptor.Provides> providedBy(String entry) {

@@ -27,8 +27,8 @@ final class ReplayMojo extends HeddleMojo {
     @Parameter(property = "heddle.schedules")
     private List<String> schedules;
 
-    /** The base folder of the schedules. A page is named after its schedule's path below this folder. */
-    private Path folder;
+    /** The base directory of the schedules. A page is named after its schedule's path below this directory. */
+    private Path directory;
 
     @Override
     List<Setting<?>> supportedSettings() {
@@ -46,7 +46,7 @@ final class ReplayMojo extends HeddleMojo {
             getLog().info("there are no schedules in " + corpus());
             return;
         }
-        folder = folderOfAll(base().resolve(corpus()), files.stream().map(base()::resolve).toList());
+        directory = directoryOfAll(base().resolve(corpus()), files.stream().map(base()::resolve).toList());
         List<Case> cases = new ArrayList<>();
         for (ResultJson result : replay(files)) {
             Case judged = result.testCase(result.text("schedule"));
@@ -65,7 +65,7 @@ final class ReplayMojo extends HeddleMojo {
 
     /** Writes the page about a failed case, if its schedule can be followed exactly. */
     private Case withPage(Case failed) throws IOException {
-        Path page = out().resolve(folder.relativize(normal(base().resolve(failed.name()))) + ".html");
+        Path page = out().resolve(directory.relativize(normal(base().resolve(failed.name()))) + ".html");
         Files.createDirectories(base().resolve(page).getParent());
         Files.deleteIfExists(base().resolve(page));
         try {
@@ -76,21 +76,21 @@ final class ReplayMojo extends HeddleMojo {
         return Files.exists(base().resolve(page)) ? failed.shownIn(page) : failed;
     }
 
-    /** Returns the corpus if it contains all schedules, otherwise their lowest common folder. */
-    static Path folderOfAll(Path corpus, List<Path> schedules) {
+    /** Returns the corpus if it contains all schedules, otherwise their lowest common directory. */
+    static Path directoryOfAll(Path corpus, List<Path> schedules) {
         List<Path> files = schedules.stream().map(ReplayMojo::normal).toList();
-        Path folder = normal(corpus);
-        if (!holds(folder, files)) {
-            folder = files.get(0).getParent();
+        Path directory = normal(corpus);
+        if (!holds(directory, files)) {
+            directory = files.get(0).getParent();
         }
-        while (folder.getParent() != null && !holds(folder, files)) {
-            folder = folder.getParent();
+        while (directory.getParent() != null && !holds(directory, files)) {
+            directory = directory.getParent();
         }
-        return folder;
+        return directory;
     }
 
-    private static boolean holds(Path folder, List<Path> files) {
-        return files.stream().allMatch(file -> file.startsWith(folder));
+    private static boolean holds(Path directory, List<Path> files) {
+        return files.stream().allMatch(file -> file.startsWith(directory));
     }
 
     private static Path normal(Path path) {

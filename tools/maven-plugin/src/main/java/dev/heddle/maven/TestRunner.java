@@ -106,20 +106,20 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
     /**
      * Runs the plugin with the probe.
      *
-     * @param folder an empty folder for temporary files
+     * @param directory an empty directory for temporary files
      * @return empty if the plugin runs no tests
      */
     Optional<TestLaunch> probe(MavenSession session, LifecycleExecutor lifecycle, BuildPluginManager plugins,
-            Path folder)
+            Path directory)
             throws IOException, MojoExecutionException {
-        Path result = folder.resolve("launch");
-        String agent = AgentJar.flag(folder.resolve("probe.jar"), Probe.class) + "=" + result;
+        Path result = directory.resolve("launch");
+        String agent = AgentJar.flag(directory.resolve("probe.jar"), Probe.class) + "=" + result;
         try {
             MojoExecution execution = lifecycle.calculateExecutionPlan(
                     session, plugin.getKey() + ":" + version + ":" + goal + "@" + id).getMojoExecutions()
                     .get(0);
             FOR_PROBE.forEach((name, value) -> configure(execution, name, value));
-            RESULT_FILES.forEach(name -> configure(execution, name, folder.resolve(name).toString()));
+            RESULT_FILES.forEach(name -> configure(execution, name, directory.resolve(name).toString()));
             silence(execution);
             configure(execution, "argLine", (argLine(session, execution) + " \"" + agent + "\"").strip());
             plugins.executeMojo(session, execution);

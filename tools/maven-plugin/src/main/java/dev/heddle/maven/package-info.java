@@ -1,5 +1,5 @@
 /**
- * The Maven plugin. Each goal runs the command line in a separate JVM with the project's test class path, and turns
+ * The Maven plugin. Each goal runs the command line in a separate JVM with the project's test classpath, and turns
  * its JSON into reports.
  */
 package dev.heddle.maven;

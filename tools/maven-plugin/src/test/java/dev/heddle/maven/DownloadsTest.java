@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A user's build downloads only what it needs. This test's class path has everything that a build can get: the plugin,
+ * A user's build downloads only what it needs. This test's classpath has everything that a build can get: the plugin,
  * heddle-akka and heddle-pekko, with their dependencies.
  */
 class DownloadsTest {

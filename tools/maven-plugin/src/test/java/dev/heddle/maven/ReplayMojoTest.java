@@ -11,23 +11,23 @@ class ReplayMojoTest {
     private static final Path PROJECT = Path.of("project").toAbsolutePath();
     private static final Path CORPUS = PROJECT.resolve("src/test/heddle");
 
-    private static Path folder(String... schedules) {
-        return ReplayMojo.folderOfAll(CORPUS, Stream.of(schedules).map(PROJECT::resolve).toList());
+    private static Path directory(String... schedules) {
+        return ReplayMojo.directoryOfAll(CORPUS, Stream.of(schedules).map(PROJECT::resolve).toList());
     }
 
     @Test
     void corpusScheduleIsNamedByItsRelativePath() {
-        assertEquals(CORPUS, folder("src/test/heddle/x/a.schedule"));
-        assertEquals(CORPUS, folder("src/test/heddle/x/a.schedule", "src/test/heddle/x/../y/a.schedule"));
+        assertEquals(CORPUS, directory("src/test/heddle/x/a.schedule"));
+        assertEquals(CORPUS, directory("src/test/heddle/x/a.schedule", "src/test/heddle/x/../y/a.schedule"));
     }
 
     @Test
-    void otherSchedulesAreNamedRelativeToTheirCommonFolder() {
-        assertEquals(PROJECT.resolve("runs/z"), folder("runs/z/a.schedule"));
-        assertEquals(PROJECT.resolve("runs"), folder("runs/z/a.schedule", "runs/y/../x/a.schedule"));
-        assertEquals(PROJECT, folder("runs/z/a.schedule", "src/test/heddle/a.schedule"));
-        assertEquals(PROJECT.getParent(), folder("runs/z/a.schedule", "../runs/z/a.schedule"));
-        assertEquals(PROJECT.getRoot(), ReplayMojo.folderOfAll(CORPUS,
-                List.of(PROJECT.resolve("a.schedule"), PROJECT.getRoot().resolve("no such folder/a.schedule"))));
+    void otherSchedulesAreNamedRelativeToTheirCommonDirectory() {
+        assertEquals(PROJECT.resolve("runs/z"), directory("runs/z/a.schedule"));
+        assertEquals(PROJECT.resolve("runs"), directory("runs/z/a.schedule", "runs/y/../x/a.schedule"));
+        assertEquals(PROJECT, directory("runs/z/a.schedule", "src/test/heddle/a.schedule"));
+        assertEquals(PROJECT.getParent(), directory("runs/z/a.schedule", "../runs/z/a.schedule"));
+        assertEquals(PROJECT.getRoot(), ReplayMojo.directoryOfAll(CORPUS,
+                List.of(PROJECT.resolve("a.schedule"), PROJECT.getRoot().resolve("no such directory/a.schedule"))));
     }
 }

@@ -5,7 +5,7 @@ import akka.pattern.PromiseActorRef;
 import dev.heddle.akka.shared.SharedAdvice;
 import dev.heddle.loading.Advises;
 
-/** Advice on the answers to {@code ask}, which bypass all dispatchers. */
+/** Advice on the replies to {@code ask}, which bypass all dispatchers. */
 public aspect Asking {
     @Advises(value = "akka.pattern.PromiseActorRef", method = "<init>")
     after(PromiseActorRef ask) returning : execution(PromiseActorRef.new(..)) && this(ask) {

@@ -1,46 +1,46 @@
 package dev.heddle.akka.aspects;
 
 import com.typesafe.config.ConfigValue;
-import dev.heddle.akka.actor.StoryAdvice;
+import dev.heddle.akka.actor.ExplanationAdvice;
 import dev.heddle.loading.Advises;
 
-/** Advice that only stories need: on the places where a message ends, and on the settings of timeouts. */
+/** Advice that only explanations need: on the places where a message ends, and on the settings of timeouts. */
 public aspect Noting {
     @Advises(value = "akka.event.SubchannelClassification", method = "publish", optional = true)
     before(Object event) : execution(void akka.event.SubchannelClassification.publish(Object))
             && within(akka.event.SubchannelClassification) && args(event) {
-        StoryAdvice.publishes(event);
+        ExplanationAdvice.publishes(event);
     }
 
     @Advises(value = "akka.pattern.PromiseActorRef", method = "$bang", optional = true)
     before(Object message) : execution(void akka.pattern.PromiseActorRef.$bang(Object, *)) && args(message, *) {
-        StoryAdvice.replies(message);
+        ExplanationAdvice.replies(message);
     }
 
     @Advises(value = "akka.actor.StashSupport", method = "stash", optional = true)
     after() returning : execution(void akka.actor.StashSupport.stash()) && within(akka.actor.StashSupport) {
-        StoryAdvice.stashes();
+        ExplanationAdvice.stashes();
     }
 
     @Advises(value = "akka.actor.typed.internal.StashBufferImpl", method = "stash", optional = true)
     after() returning : execution(* akka.actor.typed..StashBufferImpl.stash(*)) {
-        StoryAdvice.stashes();
+        ExplanationAdvice.stashes();
     }
 
     @Advises(value = "akka.actor.dungeon.FaultHandling", method = "terminate", optional = true)
     before() : execution(void akka.actor.dungeon.FaultHandling.terminate())
             && within(akka.actor.dungeon.FaultHandling) {
-        StoryAdvice.stops();
+        ExplanationAdvice.stops();
     }
 
     /** Notes an overflow. A stage asks its strategy for a level each time that it is about to drop an element. */
     @Advises(value = "akka.stream.OverflowStrategies$Drop*", method = "logLevel", optional = true)
     before(Object strategy) : execution(int akka.stream..*Drop*.logLevel()) && this(strategy) {
-        StoryAdvice.overflows(strategy);
+        ExplanationAdvice.overflows(strategy);
     }
 
     @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "find", optional = true)
     Object around(String path) : execution(* com.typesafe.config.impl.SimpleConfig.find(String, *)) && args(path, *) {
-        return StoryAdvice.reads(path, (ConfigValue) proceed(path));
+        return ExplanationAdvice.reads(path, (ConfigValue) proceed(path));
     }
 }

@@ -50,7 +50,7 @@ public final class ActorAdvice {
         if (host != null) {
             host.sends(receiver, message);
             if (message instanceof Terminate && !host.runsTests()) {
-                StoryAdvice.does(Clause.Type.CALL, "calls stop for %s", receiver.self().path().name());
+                ExplanationAdvice.does(Clause.Type.CALL, "calls stop for %s", receiver.self().path().name());
             }
         }
     }
@@ -113,7 +113,7 @@ public final class ActorAdvice {
         ActorHost host = activity == null ? null : host(cell.dispatcher());
         if (host != null) {
             activity.enter(host.mailbox(cell).actor());
-            StoryAdvice.switchesActor();
+            ExplanationAdvice.switchesActor();
         }
     }
 
@@ -126,7 +126,7 @@ public final class ActorAdvice {
             }
             activity.actor().handlesCommand = false;
             activity.leave();
-            StoryAdvice.switchesActor();
+            ExplanationAdvice.switchesActor();
         }
     }
 
@@ -182,7 +182,7 @@ public final class ActorAdvice {
         if (host != null && !host.runsTests()) {
             new FailureReports(host).threw(host.mailbox(cell).actor(), thrown);
         } else {
-            StoryAdvice.threw(thrown);
+            ExplanationAdvice.threw(thrown);
         }
     }
 

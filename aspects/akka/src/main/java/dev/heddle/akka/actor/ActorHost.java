@@ -82,11 +82,11 @@ public abstract class ActorHost {
     /**
      * Returns the name in schedules for a path of an actor, an ask or a client.
      *
-     * @param address the part of the URI before the path, such as {@code akka://shop@n1:2551}, or an empty text
+     * @param address the part of the URI before the path, such as {@code akka://shop@n1:2551}, or an empty string
      */
     public abstract String nameOf(String address, String path);
 
-    /** Returns the reply that a client gets for an answer; see {@link Reply#error}. */
+    /** Returns the reply that a client gets for a reply; see {@link Reply#error}. */
     protected abstract Reply reply(Object message, boolean error);
 
     /** Called before Akka enqueues a message. Returns true if the message goes to the network instead, or is lost. */
@@ -169,7 +169,7 @@ public abstract class ActorHost {
         return actor instanceof ActorRefWithCell ref && ref.underlying() instanceof ActorCell cell ? cell : null;
     }
 
-    /** Reports an answer to a client's operation. */
+    /** Reports a reply to a client's operation. */
     final void respond(Endpoint client, int operation, Object message) {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {

@@ -7,7 +7,7 @@ import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.harness.delivery.Endpoint;
 
 /**
- * The reply address of one client command. Every message sent to it is an answer to that command and arrives at once.
+ * The reply address of one client command. Every message sent to it is a reply to that command and arrives at once.
  *
  * <p>All addresses of a client are equal, because they stand for one client. Only the instance identifies the command.
  * In a cluster, the path also contains the number of the command, so that other nodes can answer it.

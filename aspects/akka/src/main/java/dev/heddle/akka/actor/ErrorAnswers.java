@@ -4,14 +4,14 @@ import akka.actor.Status;
 import dev.heddle.system.reflection.Internals;
 import scala.util.Try;
 
-/** The answers that only say that the system has failed. */
+/** The replies that only say that the system has failed. */
 final class ErrorAnswers {
     private static final String STATUS_REPLY = "akka.pattern.StatusReply";
 
     private ErrorAnswers() {}
 
     /**
-     * Returns true for a failure with an exception. An error of a {@code StatusReply} that has only a text is the
+     * Returns true for a failure with an exception. An error of a {@code StatusReply} that has only a string is the
      * application's own refusal, such as "sold out".
      */
     static boolean isError(Object answer) {

@@ -9,7 +9,7 @@ import dev.heddle.akka.internal.PersistentActors;
 import dev.heddle.system.reflection.Internals;
 import java.util.function.Supplier;
 
-/** Access to typed actors. Akka Typed may be missing from the class path. */
+/** Access to typed actors. Akka Typed may be missing from the classpath. */
 public final class TypedActors {
     private static final String BEHAVIOR = "akka.actor.typed.Behavior";
     private static final String ADAPTER = "akka.actor.typed.internal.adapter.ActorAdapter";

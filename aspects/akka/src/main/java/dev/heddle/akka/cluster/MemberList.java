@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The members of a cluster, as one actor system knows them. Akka Cluster may be missing on the class path. */
+/** The members of a cluster, as one actor system knows them. Akka Cluster may be missing on the classpath. */
 public final class MemberList implements KnownMembers {
     /** The empty list, for a system without a cluster. */
     public static final MemberList NONE = new MemberList(null, null);

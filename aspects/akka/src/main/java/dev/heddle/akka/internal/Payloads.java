@@ -46,7 +46,7 @@ public final class Payloads {
     /**
      * Returns an object in the classes of an actor system. Passes on the exception of its serializer.
      *
-     * @param name returns the object's name in stories, such as {@code event 3 of cart-1}
+     * @param name returns the object's name in explanations, such as {@code event 3 of cart-1}
      */
     public static Object read(ActorSystem system, StoredObject stored, Supplier<String> name) {
         if (!(stored instanceof Serialized bytes)) {
@@ -69,7 +69,7 @@ public final class Payloads {
 
     private static Object dereference(Unserialized reference) {
         if (reference.loader() != Payloads.class.getClassLoader()) {
-            throw SimulatedThread.current().refuse("read an event of another class path from the in-memory journal,"
+            throw SimulatedThread.current().refuse("read an event of another classpath from the in-memory journal,"
                     + " which does not serialize",
                     "set persistence.journal.inmem.test-serialization = on, or"
                             + " configure the application's real journal");

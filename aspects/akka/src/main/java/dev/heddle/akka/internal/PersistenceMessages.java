@@ -6,7 +6,7 @@ import scala.Product;
 /** Predicates on the messages of Akka Persistence. They do not link to its library, which may be missing. */
 public final class PersistenceMessages {
     private static final String PACKAGE = "akka.persistence.";
-    /** The answers to a recovering actor, which handles no other messages. */
+    /** The replies to a recovering actor, which handles no other messages. */
     private static final Set<String> RECOVERY_MESSAGES = Set.of(
             "RecoveryPermitter$RecoveryPermitGranted$", "SnapshotProtocol$LoadSnapshotResult",
             "SnapshotProtocol$LoadSnapshotFailed", "JournalProtocol$ReplayedMessage",
@@ -33,12 +33,12 @@ public final class PersistenceMessages {
 
     private PersistenceMessages() {}
 
-    /** Returns true for an answer to a recovering actor. It arrives within the step that starts the actor. */
+    /** Returns true for a reply to a recovering actor. It arrives within the step that starts the actor. */
     public static boolean isRecoveryMessage(Object message) {
         return KINDS.get(message.getClass()) == Kind.RECOVERY;
     }
 
-    /** Returns the event that an answer to a write contains, or the message itself. */
+    /** Returns the event that a reply to a write contains, or the message itself. */
     public static Object withoutEnvelope(Object message) {
         return message == null || KINDS.get(message.getClass()) != Kind.WRITE_RESULT
                 ? message

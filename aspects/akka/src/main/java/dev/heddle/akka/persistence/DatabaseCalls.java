@@ -50,7 +50,7 @@ public final class DatabaseCalls {
         return SimulatedThread.currentOwner() == null ? "" : SimulatedThread.currentOwner().node().name();
     }
 
-    /** Returns the virtual time. */
+    /** Returns the simulated time. */
     long nowNanos() {
         return port.nowNanos();
     }

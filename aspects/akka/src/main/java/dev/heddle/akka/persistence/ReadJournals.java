@@ -66,7 +66,7 @@ final class ReadJournals {
         return Proxy.newProxyInstance(ReadJournals.class.getClassLoader(), types.toArray(Class<?>[]::new), handler);
     }
 
-    /** Returns a class, or null if it is not on the class path. */
+    /** Returns a class, or null if it is not on the classpath. */
     private static Class<?> load(String name) {
         try {
             return Class.forName(name, false, ReadJournals.class.getClassLoader());

@@ -50,7 +50,7 @@ final class ActorCommandRouter {
 
     /**
      * Returns the classic reference of a typed actor, or null. This is a separate method, because Akka Typed may be
-     * missing from the class path.
+     * missing from the classpath.
      */
     private static ActorRef classic(Object actor) {
         return actor instanceof akka.actor.typed.ActorRef<?> typed ? Adapter.toClassic(typed) : null;

@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 
-/** The configurations that a node's processes of one class path have used. */
+/** The configurations that a node's processes of one classpath have used. */
 final class NodeConfigs {
 
     /**

@@ -280,8 +280,8 @@ final class NodeHost extends RemotingHost
         } else if (path.startsWith(TEMP)) {
             return owner + "/ask";
         }
-        String folder = (path + "/").startsWith(USER) ? USER : path.startsWith(SYSTEM) ? SYSTEM : "/";
-        String below = prefix + path.substring(Math.min(path.length(), folder.length()));
+        String directory = (path + "/").startsWith(USER) ? USER : path.startsWith(SYSTEM) ? SYSTEM : "/";
+        String below = prefix + path.substring(Math.min(path.length(), directory.length()));
         return below.isEmpty() ? owner : owner + "/" + below;
     }
 
@@ -346,7 +346,7 @@ final class NodeHost extends RemotingHost
                 () -> actors.stream().map(NodeHost::stateOf).filter(Objects::nonNull).toList()), downing, impaired);
     }
 
-    /** Returns the names of the node's cluster and of its data center, or an empty text. */
+    /** Returns the names of the node's cluster and of its data center, or an empty string. */
     private String dataCenter() {
         return systems.clustered() == null ? "" : MemberList.dataCenter(systems.clustered());
     }

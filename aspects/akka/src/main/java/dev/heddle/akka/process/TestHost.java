@@ -30,7 +30,7 @@ public final class TestHost extends RemotingHost {
     private static final String PROBE = "/system/test";
 
     /** The beginning of a path that names leave out. */
-    private static final Pattern FOLDERS = Pattern.compile("/(user/|system/(Materializers/[^/]+/)?)?");
+    private static final Pattern DIRECTORIES = Pattern.compile("/(user/|system/(Materializers/[^/]+/)?)?");
 
     private final TestProgram program;
 
@@ -105,7 +105,7 @@ public final class TestHost extends RemotingHost {
         } else if (slash >= USER.length() && path.startsWith(USER)) {
             return name(path.substring(0, slash)) + path.substring(slash);
         }
-        return path.equals("/") ? "root" : FOLDERS.matcher(path).replaceFirst("");
+        return path.equals("/") ? "root" : DIRECTORIES.matcher(path).replaceFirst("");
     }
 
     /** Returns the text that tells the actors of a system from those of the other systems that run now. */

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The unanswered asks of all nodes. An answer from another node has to cross the network. */
+/** The unanswered asks of all nodes. A reply from another node has to cross the network. */
 final class PendingAsks {
     /** Separates the node's name from the number in the path of an ask. */
     static final String MARK = "-ask$";
@@ -26,8 +26,8 @@ final class PendingAsks {
     }
 
     /**
-     * Returns the ask as a receiver if its answer comes from another node. Otherwise closes the ask and returns null,
-     * so that Akka handles the answer at once.
+     * Returns the ask as a receiver if its reply comes from another node. Otherwise closes the ask and returns null,
+     * so that Akka handles the reply at once.
      */
     Receiver remoteAsk(PromiseActorRef promise, Endpoint answering) {
         Ask ask = open.isEmpty() ? null : open.get(promise.path().name());

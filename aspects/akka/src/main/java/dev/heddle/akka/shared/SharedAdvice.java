@@ -89,7 +89,7 @@ public final class SharedAdvice {
         }
     }
 
-    /** Returns true if an answer goes to the network instead of its ask. */
+    /** Returns true if a reply goes to the network instead of its ask. */
     public static boolean divertsAnswer(PromiseActorRef ask, Object message, ActorRef sender) {
         SharedHost host = host();
         Receiver remote = host == null ? null : host.asks.remoteAsk(ask, SimulatedThread.currentOwner());

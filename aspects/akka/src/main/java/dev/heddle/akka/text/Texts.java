@@ -176,7 +176,7 @@ public final class Texts {
         return generated > 0 ? name.substring(0, generated) : name;
     }
 
-    /** Removes the parts of a text that differ between runs. */
+    /** Removes the parts of a string that differ between runs. */
     public String normalize(String text) {
         if (text == null) {
             return "null";

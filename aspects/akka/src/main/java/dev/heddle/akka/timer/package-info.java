@@ -1,2 +1,2 @@
-/** Akka's scheduler, in virtual time. */
+/** Akka's scheduler, in simulated time. */
 package dev.heddle.akka.timer;

@@ -95,7 +95,7 @@ public final class Actors {
 
     /**
      * Returns true if all running nodes of a cluster have the same distributed data. Needs processes. Only nodes of the
-     * same class path can be compared; the result of the search says if there were others.
+     * same classpath can be compared; the result of the search says if there were others.
      */
     public static boolean dataConverges(States states) {
         ReadStates reading = (ReadStates) states;

@@ -41,11 +41,11 @@ class ScenarioTest {
     }
 
     @Test
-    void theFairEndLastsAsLongAsTheSlowestPropertyNeeds() {
+    void theRecoveryPhaseLastsAsLongAsTheSlowestPropertyNeeds() {
         Definition scenario = define(cluster(3, system -> null)
                 .eventually("slow", Duration.ofMinutes(3), states -> true)
                 .check(repliesToEachCommand(Duration.ofSeconds(30))));
-        assertEquals(Duration.ofMinutes(3), scenario.fairEnd());
+        assertEquals(Duration.ofMinutes(3), scenario.recoveryPhase());
         assertEquals(1, scenario.preferences().settleShare());
     }
 
@@ -71,7 +71,7 @@ class ScenarioTest {
     }
 
     @Test
-    void theOrderOfCallsDoesNotChangeTheShareOfFairEnds() {
+    void theOrderOfCallsDoesNotChangeTheShareOfRecoveryPhases() {
         Duration time = Duration.ofSeconds(1);
         for (Scenario scenario : List.of(empty().eventually("p", time, states -> true).recoversWithin(time, 0.25),
                 empty().recoversWithin(time, 0.25).eventually("p", time, states -> true))) {

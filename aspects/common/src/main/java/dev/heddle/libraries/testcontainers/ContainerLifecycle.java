@@ -88,7 +88,7 @@ public final class ContainerLifecycle {
                 Objects.requireNonNullElse(original, name).getUnversionedPart());
     }
 
-    /** Returns the answer of {@code docker inspect}. */
+    /** Returns the reply of {@code docker inspect}. */
     private static InspectContainerResponse describe(CreateContainerCmd command, ContainerSpec spec) {
         int number = SimulatedProcess.current().statics().next("containers") + 1;
         String name = Objects.requireNonNullElse(command.getName(), "container-" + number);

@@ -79,15 +79,15 @@ final class ContainerSpecs {
     }
 
     private static void add(File source, String path, Map<String, byte[]> files) throws IOException {
-        String folder = path.endsWith("/") ? path : path + "/";
+        String directory = path.endsWith("/") ? path : path + "/";
         File[] children = source.listFiles();
         if (source.isFile()) {
-            files.put(path.equals(folder) ? folder + source.getName() : path, Files.readAllBytes(source.toPath()));
+            files.put(path.equals(directory) ? directory + source.getName() : path, Files.readAllBytes(source.toPath()));
         } else if (children == null || children.length == 0) {
-            files.put(folder, new byte[0]);
+            files.put(directory, new byte[0]);
         } else {
             for (File child : children) {
-                add(child, folder + child.getName(), files);
+                add(child, directory + child.getName(), files);
             }
         }
     }

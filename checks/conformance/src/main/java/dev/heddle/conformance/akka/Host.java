@@ -46,7 +46,7 @@ public record Host(ActorSystem system, int number, List<Address> addresses) {
             }
             """;
 
-    /** Returns the settings of a program that are equal on the real runtime and in Heddle. */
+    /** Returns the settings of a program that are equal without Heddle and in Heddle. */
     static Config config(Allows program) {
         return ConfigFactory.parseString(program.config())
                 .withFallback(ConfigFactory.parseString(program.nodes() > 1 ? CLUSTER : ""))

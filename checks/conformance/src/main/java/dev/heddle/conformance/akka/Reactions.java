@@ -68,7 +68,7 @@ public final class Reactions {
         }
     }
 
-    /** Sends a message and waits for the answer. */
+    /** Sends a message and waits for the reply. */
     public static Object answer(ActorRef receiver, Object message) throws Exception {
         return await(Patterns.ask(receiver, message, PATIENCE));
     }

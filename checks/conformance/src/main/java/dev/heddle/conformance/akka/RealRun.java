@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** One run of a program on the real runtime, with new actor systems. They talk over Artery on the loopback device. */
+/** One run of a program without Heddle, with new actor systems. They talk over Artery on the loopback device. */
 public final class RealRun {
     private static final Config REAL = ConfigFactory.parseString("""
             akka {

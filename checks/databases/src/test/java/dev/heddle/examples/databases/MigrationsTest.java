@@ -35,10 +35,10 @@ class MigrationsTest {
     }
 
     static void flyway() throws Exception {
-        Path folder = Files.createDirectories(Path.of("migrations"));
-        Files.writeString(folder.resolve("V1__orders.sql"), "CREATE TABLE orders (id INT PRIMARY KEY);");
-        Files.writeString(folder.resolve("V2__invoices.sql"), "CREATE TABLE invoices (id INT PRIMARY KEY);");
-        Flyway.configure().dataSource(URL, "shop", "").locations("filesystem:" + folder).callbacks(new BaseCallback() {
+        Path directory = Files.createDirectories(Path.of("migrations"));
+        Files.writeString(directory.resolve("V1__orders.sql"), "CREATE TABLE orders (id INT PRIMARY KEY);");
+        Files.writeString(directory.resolve("V2__invoices.sql"), "CREATE TABLE invoices (id INT PRIMARY KEY);");
+        Flyway.configure().dataSource(URL, "shop", "").locations("filesystem:" + directory).callbacks(new BaseCallback() {
             @Override
             public void handle(Event event, Context context) {
                 if (event == Event.AFTER_EACH_MIGRATE && new File("crashed-once").mkdir()) {
@@ -51,8 +51,8 @@ class MigrationsTest {
     @SuppressWarnings("deprecation")
     static void liquibase() throws Exception {
         System.setProperty("liquibase.analytics.enabled", "false");
-        Path folder = Files.createDirectories(Path.of("migrations"));
-        Files.writeString(folder.resolve("changes.sql"), """
+        Path directory = Files.createDirectories(Path.of("migrations"));
+        Files.writeString(directory.resolve("changes.sql"), """
                 --liquibase formatted sql
                 --changeset shop:1
                 CREATE TABLE orders (id INT PRIMARY KEY);
@@ -60,7 +60,7 @@ class MigrationsTest {
                 CREATE TABLE invoices (id INT PRIMARY KEY);
                 """);
         try (var connection = new JdbcConnection(DriverManager.getConnection(URL, "shop", ""))) {
-            new Liquibase("changes.sql", new DirectoryResourceAccessor(folder), connection).update("");
+            new Liquibase("changes.sql", new DirectoryResourceAccessor(directory), connection).update("");
         }
     }
 

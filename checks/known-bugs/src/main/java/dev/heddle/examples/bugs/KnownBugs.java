@@ -38,7 +38,7 @@ public final class KnownBugs {
     private final Path build;
     private final Map<String, TargetClassPath> versions = new HashMap<>();
 
-    /** @param build the folder with the classes of this module and a folder of jars for each version of Akka */
+    /** @param build the directory with the classes of this module and a directory of jars for each version of Akka */
     KnownBugs(Path build) {
         this.build = build;
     }

@@ -3,13 +3,13 @@ package dev.heddle.examples.bugs;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.explanationfiles.ExplanationFile;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.storyfiles.StoryFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,22 +53,22 @@ class KnownBugsTest {
 
     @ParameterizedTest
     @MethodSource("ofAlpakka")
-    @Tag("story")
+    @Tag("nightly")
     void rebalanceFailsOnlyWithTheAffectedVersion(KnownBug bug) throws Exception {
-        clusterHasItsSavedStory(bug);
+        clusterHasItsSavedExplanation(bug);
         assertInstanceOf(Outcome.Passed.class, SEARCH.replay(bug.scenario(), bug.unaffected()));
     }
 
-    /** These stories take minutes, so the test runs only with {@code -Dtest.tier=story}. */
+    /** These explanations take minutes, so the test runs only with {@code -Dtest.tier=nightly}. */
     @ParameterizedTest
     @MethodSource("ofClusters")
-    @Tag("story")
-    void clusterHasItsSavedStory(KnownBug bug) throws Exception {
+    @Tag("nightly")
+    void clusterHasItsSavedExplanation(KnownBug bug) throws Exception {
         Outcome.Violated end = assertInstanceOf(Outcome.Violated.class, SEARCH.replay(bug.scenario(), bug.affected()));
         Path file = SEARCH.scheduleOf(bug.scenario());
         Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
         TargetFactory targets = SEARCH.targets(bug.scenario(), bug.affected());
-        StoryFile.check(file,
-                ResolvedTarget.open(() -> targets, schedule.header(), "").story(schedule, end.violation()).lines());
+        ExplanationFile.check(file,
+                ResolvedTarget.open(() -> targets, schedule.header(), "").explanation(schedule, end.violation()).lines());
     }
 }

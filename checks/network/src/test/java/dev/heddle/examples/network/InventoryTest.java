@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.explanationfiles.SavedFinds;
 import dev.heddle.harness.coverage.NetworkBehavior;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.NetworkFault;
@@ -15,7 +16,6 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.storyfiles.SavedFinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

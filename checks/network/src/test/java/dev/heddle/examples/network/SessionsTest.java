@@ -115,16 +115,16 @@ class SessionsTest {
 
     @Test
     void aDoubleChargeIsMinimizedToOneSessionWithOneStepAndOneFault() throws IOException {
-        String story = finds("charged-once violated", () -> shop("fresh-key"));
+        String explanation = finds("charged-once violated", () -> shop("fresh-key"));
 
-        List<String> events = Files.readAllLines(Path.of(story.replaceFirst("(?s).*heddle.schedule=(\\S+).*", "$1")))
+        List<String> events = Files.readAllLines(Path.of(explanation.replaceFirst("(?s).*heddle.schedule=(\\S+).*", "$1")))
                 .stream().filter(line -> line.startsWith("at ") && !line.endsWith(" end")).toList();
         assertEquals(2, events.size(), events::toString);
         assertTrue(events.get(0).matches(".* session-seed \\d+ steps \\d"), events::toString);
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void aReadBackFindsALostOrder() {
         finds("but in the end GET /orders/o1",
                 () -> durableShop().skipProperties("client-assertions", "charged-once").tolerates(Fault.CRASH));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows the stale owner on the real runtime, without Heddle. The three controllers run in this JVM, and talk over
+ * Shows the stale owner without Heddle, without Heddle. The three controllers run in this JVM, and talk over
  * loopback. With the argument {@code control}, no controller crashes.
  */
 public final class StaleOwner {

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
-import dev.heddle.storyfiles.StoryFile;
+import dev.heddle.explanationfiles.ExplanationFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("story")
+@Tag("nightly")
 class OwnershipTest {
 
     @Test
@@ -18,6 +18,6 @@ class OwnershipTest {
                 .schedule(Path.of("schedules/stale-owner.schedule"))
                 .fuzz(OwnershipScenario::scenario));
         assertTrue(found.getMessage().contains("one-owner violated"), found.getMessage());
-        StoryFile.check(found);
+        ExplanationFile.check(found);
     }
 }

@@ -3,7 +3,7 @@ package dev.heddle.examples.opendaylight;
 import java.util.List;
 
 /**
- * Three defects of OpenDaylight's Raft on the real runtime, without Heddle. The first argument names the defect. With
+ * Three defects of OpenDaylight's Raft without Heddle, without Heddle. The first argument names the defect. With
  * the second argument {@code control}, one detail differs and the defect does not show.
  */
 public final class RaftDefects {

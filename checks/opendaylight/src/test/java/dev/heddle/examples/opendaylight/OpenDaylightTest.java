@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
 import dev.heddle.api.fuzz.ScenarioSupplier;
-import dev.heddle.storyfiles.StoryFile;
+import dev.heddle.explanationfiles.ExplanationFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the saved schedules reproduce the defects described in the README. */
-@Tag("story")
+@Tag("nightly")
 class OpenDaylightTest {
     @Test
     void countsVotesOfEarlierTerms() {
@@ -33,6 +33,6 @@ class OpenDaylightTest {
         AssertionError found = assertThrows(AssertionError.class,
                 () -> Heddle.settings().schedule(Path.of(file)).fuzz(scenario));
         assertTrue(found.getMessage().contains(invariant + " violated by"), found.getMessage());
-        StoryFile.check(found);
+        ExplanationFile.check(found);
     }
 }

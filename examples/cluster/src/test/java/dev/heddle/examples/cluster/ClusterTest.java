@@ -17,7 +17,7 @@ import dev.heddle.api.ReadBack;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.api.pekko.Actors;
-import dev.heddle.storyfiles.StoryFile;
+import dev.heddle.explanationfiles.ExplanationFile;
 import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -81,9 +81,9 @@ class ClusterTest {
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void findsThatNobodyTakesOverWithoutAResolver() {
-        StoryFile.check(finds("available violated", () -> job().config("pekko.cluster.downing-provider-class = \"\"")
+        ExplanationFile.check(finds("available violated", () -> job().config("pekko.cluster.downing-provider-class = \"\"")
                 .tolerates(CRASH).check(staysAvailable(Duration.ofSeconds(40)))));
     }
 
@@ -137,9 +137,9 @@ class ClusterTest {
 
     /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void findsASeatThatForgetsItsCustomer() {
-        StoryFile.check(finds("sold-once violated", () -> seats(Seat::inMemory)));
+        ExplanationFile.check(finds("sold-once violated", () -> seats(Seat::inMemory)));
     }
 
     private static void passes(ScenarioSupplier scenario) {

@@ -74,7 +74,7 @@ class OutcomesTest {
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     void nearlyAllRareRacesAreFound() {
         Set<String> found = judge("rare.RareRaces", 100).values().stream()
                 .filter(verdict -> verdict.outcome() == Kind.FLAKY).map(TestVerdict::test).collect(Collectors.toSet());

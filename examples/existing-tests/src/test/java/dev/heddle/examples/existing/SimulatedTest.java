@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A test as a user would write it, with one annotation. On the plain runtime it would take five minutes. */
+/** A test as a user would write it, with one annotation. Without Heddle it would take five minutes. */
 class SimulatedTest {
     @Test
     @Timeout(value = 6, unit = TimeUnit.MINUTES)
     @Simulated(executions = 3)
-    void waitsInVirtualTime() throws Exception {
+    void waitsInSimulatedTime() throws Exception {
         long start = System.nanoTime();
         CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES)).get();
         assertEquals(5, TimeUnit.NANOSECONDS.toMinutes(System.nanoTime() - start));

@@ -2,8 +2,8 @@ package dev.heddle.examples.orderservice;
 
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
+import dev.heddle.explanationfiles.SavedFinds;
 import dev.heddle.junit.HeddleTest;
-import dev.heddle.storyfiles.SavedFinds;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,12 +19,12 @@ class OrderServiceTest {
         return OrderServiceScenario.scenario(setup);
     }
 
-    /** These stories take minutes, so the test runs only with {@code -Dtest.tier=story}. */
+    /** These explanations take minutes, so the test runs only with {@code -Dtest.tier=nightly}. */
     @ParameterizedTest
-    @Tag("story")
+    @Tag("nightly")
     @CsvSource({"fire-and-forget, never published; pekko_projection_offset_store", "early-commit, never processed",
         "random-id, processed twice", "renamed-field, produces null"})
-    void aMistakeHasItsStory(String bug, String facts) throws Exception {
+    void aMistakeHasItsExplanation(String bug, String facts) throws Exception {
         FINDS.tells(bug, facts.split("; "));
     }
 }

@@ -12,13 +12,13 @@ sealed interface RegisterMessage {
     /** Asks for a replica's copy. */
     record Query(int start, int number) implements RegisterMessage {}
 
-    /** The answer to a {@link Query}. */
+    /** The reply to a {@link Query}. */
     record Holding(int start, int number, int counter, String writer, String value) implements RegisterMessage {}
 
     /** Asks a replica to store a copy unless it has a newer one. */
     record Store(int start, int number, int counter, String writer, String value) implements RegisterMessage {}
 
-    /** The answer to a {@link Store}. */
+    /** The reply to a {@link Store}. */
     record Stored(int start, int number) implements RegisterMessage {}
 
     /** A message with its checksum. */

@@ -2,7 +2,7 @@ package dev.heddle.examples.register;
 
 /** A client's request to any node of the register. */
 sealed interface Request {
-    /** The answer to a write. */
+    /** The reply to a write. */
     String DONE = "done";
     /** The value of a register before the first write. */
     String NOTHING = "nothing";

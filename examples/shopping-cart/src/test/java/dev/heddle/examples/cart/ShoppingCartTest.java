@@ -15,7 +15,7 @@ import dev.heddle.api.ActorScenario;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.examples.cart.ShoppingCart.AddItem;
-import dev.heddle.storyfiles.StoryFile;
+import dev.heddle.explanationfiles.ExplanationFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -57,10 +57,10 @@ class ShoppingCartTest {
 
     /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */
     @Test
-    @Tag("story")
+    @Tag("nightly")
     @Tag("long")
     void findsASnapshotThatChangesWhileItIsSaved() {
-        StoryFile.check(finds("state-survives-restart violated by cart", () -> classic(Mistake.SAVES_LIVE_STATE)));
+        ExplanationFile.check(finds("state-survives-restart violated by cart", () -> classic(Mistake.SAVES_LIVE_STATE)));
     }
 
     private static AssertionError finds(String violation, ScenarioSupplier scenario) {

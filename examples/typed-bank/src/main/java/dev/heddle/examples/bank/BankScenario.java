@@ -23,7 +23,7 @@ final class BankScenario {
                         .withReplies(Teller.TRY_AGAIN::equals, Teller.UNKNOWN::equals));
     }
 
-    /** Returns the balance after a request, or null if the answer contradicts that balance. */
+    /** Returns the balance after a request, or null if the reply contradicts that balance. */
     private static Integer serve(Integer balance, Object request, Object answer) {
         int after = balance + ((Serve) request).amount();
         return answer == null || answer.equals("balance " + after) ? after : null;

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.explanationfiles.ExplanationFile;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.Campaign;
-import dev.heddle.harness.fuzz.CampaignOptions;
-import dev.heddle.harness.fuzz.CampaignResult;
+import dev.heddle.harness.fuzz.Search;
+import dev.heddle.harness.fuzz.SearchOptions;
+import dev.heddle.harness.fuzz.SearchResult;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
@@ -30,7 +31,6 @@ import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.pass.Passes;
 import dev.heddle.runner.ResolvedTarget;
-import dev.heddle.storyfiles.StoryFile;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.ScenarioTargets;
 import java.io.File;
@@ -51,14 +51,14 @@ import org.junit.jupiter.api.Test;
 class BankTest {
     private static final int SEEDS = 5;
     private static final List<String> LOST_UPDATE = List.of("lost-update");
-    private static final Path FOLDER = Path.of(System.getProperty("basedir", "."));
+    private static final Path DIRECTORY = Path.of(System.getProperty("basedir", "."));
     private static final TargetClassPath CLASSES = TargetClassPath.open(classPath(), BankTest.class.getClassLoader());
     private static final TargetFactory TARGETS = targets();
 
     private static List<Path> classPath() {
         String maven = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         return Stream.concat(
-                Stream.of(FOLDER.resolve("target/classes")),
+                Stream.of(DIRECTORY.resolve("target/classes")),
                 Stream.of(maven.split(File.pathSeparator)).map(Path::of)
                         .filter(p -> p.getFileName().toString().matches("(akka-|scala-|config-).*\\.jar")))
                 .toList();
@@ -77,13 +77,13 @@ class BankTest {
         return TARGETS.create(nodes, NetworkKind.FIFO, bugs, new TreeMap<>());
     }
 
-    private static CampaignResult fuzz(List<String> bugs, long seed, long executions) {
+    private static SearchResult fuzz(List<String> bugs, long seed, long executions) {
         Target sample = target(4, bugs);
         Header header = Header.of("dev.heddle.examples.bank.BankScenario", 4, seed).withBugs(bugs)
                 .withTiming(Timing.SIMULATED);
         FuzzSettings settings =
                 new FuzzSettings(sample.workload(), sample.clients(), -1, sample.faults(), Map.of());
-        return new Campaign(() -> target(4, bugs), new CampaignOptions(header, Set.of(Linearizability.ID),
+        return new Search(() -> target(4, bugs), new SearchOptions(header, Set.of(Linearizability.ID),
                 RunOptions.of(header), Strategies.all().get(0), settings, executions,
                 Long.MAX_VALUE, 1, false))
                 .run(() -> {});
@@ -94,7 +94,7 @@ class BankTest {
     void findsLostUpdateWithEverySeedAndMinimizesIt() {
         List<Schedule> finds = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
-            CampaignResult result = fuzz(LOST_UPDATE, seed, 100);
+            SearchResult result = fuzz(LOST_UPDATE, seed, 100);
             assertFalse(result.finds().isEmpty(), "not found with seed " + seed);
             Outcome outcome = result.finds().get(0).outcome();
             assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString());
@@ -119,18 +119,18 @@ class BankTest {
     }
 
     @Test
-    @Tag("story")
+    @Tag("nightly")
     @Tag("long")
     void savedSchedulesReproduceAViolation() throws IOException, ScheduleException {
-        try (Stream<Path> files = Files.list(FOLDER.resolve("schedules"))) {
+        try (Stream<Path> files = Files.list(DIRECTORY.resolve("schedules"))) {
             for (Path file : files.filter(path -> path.toString().endsWith(".schedule")).sorted().toList()) {
                 Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
                 Target target = target(schedule.header().nodes(), schedule.header().bugs());
                 try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
                     Outcome outcome = replayer.strict(schedule, (action, world) -> {}).outcome();
                     Outcome.Violated end = assertInstanceOf(Outcome.Violated.class, outcome, file + ": " + outcome);
-                    StoryFile.check(file, ResolvedTarget.open(() -> TARGETS, schedule.header(), "")
-                            .story(schedule, end.violation()).lines());
+                    ExplanationFile.check(file, ResolvedTarget.open(() -> TARGETS, schedule.header(), "")
+                            .explanation(schedule, end.violation()).lines());
                 }
             }
         }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
 import dev.heddle.api.fuzz.Fuzzer;
-import dev.heddle.storyfiles.StoryFile;
+import dev.heddle.explanationfiles.ExplanationFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,14 +21,14 @@ class WebShopTest {
 
     @Test
     @Tag("long")
-    @Tag("story")
+    @Tag("nightly")
     void chargesTwiceWithoutAKey() {
         assertFails("charged-twice", () -> replaying("charged-twice").fuzz(WebShopScenario::noKey));
     }
 
     @Test
     @Tag("long")
-    @Tag("story")
+    @Tag("nightly")
     void countsTwiceIfTheOffsetIsSavedLater() {
         assertFails("each-sale-once", () -> replaying("counted-twice").fuzz(WebShopScenario::atLeastOnce));
     }
@@ -40,6 +40,6 @@ class WebShopTest {
     private static void assertFails(String property, Executable check) {
         AssertionError found = assertThrows(AssertionError.class, check);
         assertTrue(found.getMessage().contains(property + " violated"), found.getMessage());
-        StoryFile.check(found);
+        ExplanationFile.check(found);
     }
 }

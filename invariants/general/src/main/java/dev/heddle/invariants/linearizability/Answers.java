@@ -2,12 +2,12 @@ package dev.heddle.invariants.linearizability;
 
 import dev.heddle.harness.invariant.Reply;
 
-/** Classifies the answers that clients get. */
+/** Classifies the replies that clients get. */
 @FunctionalInterface
 public interface Answers {
-    /** The effect of an operation, according to its answer. */
+    /** The effect of an operation, according to its reply. */
     enum Meaning {
-        /** The operation took effect, and the answer is its result. */
+        /** The operation took effect, and the reply is its result. */
         RESULT,
         /** The operation had no effect and never will. */
         REFUSAL,

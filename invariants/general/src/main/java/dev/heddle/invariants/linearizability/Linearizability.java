@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Linearizability: there is an order of the clients' operations that respects real time and explains every answer
+ * Linearizability: there is an order of the clients' operations that respects real time and explains every reply
  * (Herlihy and Wing, 1990).
  *
- * <p>Checked after each answer to a client, so an execution ends with the first answer that no order explains. Each
+ * <p>Checked after each reply to a client, so an execution ends with the first answer that no order explains. Each
  * part of the data is checked separately, which is exact, because linearizability is local (Herlihy and Wing, Theorem
  * 1).
  *
- * <p>There are no false alarms. An operation without an answer, or with an answer of unknown meaning, may have taken
+ * <p>There are no false alarms. An operation without a reply, or with a reply of unknown meaning, may have taken
  * effect at any time since its invocation, or never. An operation that the client retried or the network duplicated is
  * one operation, and its first result counts. A refusal counts only while there is one copy of the command, because it
  * does not tell which copy was refused. If a search reaches its limit, the part is no longer checked, and the
@@ -50,7 +50,7 @@ public final class Linearizability<S> implements Invariant {
         this.repeating = repeating;
     }
 
-    /** Returns the invariant, treating every answer as a result. */
+    /** Returns the invariant, treating every reply as a result. */
     public static <S> Linearizability<S> of(SequentialSpec<S> spec) {
         return new Linearizability<>(Model.of(spec), answer -> Meaning.RESULT, DEFAULT_BOUND, false);
     }
@@ -97,7 +97,7 @@ public final class Linearizability<S> implements Invariant {
 
     @Override
     public String needs() {
-        return "an answer to a client's command that is a result";
+        return "a reply to a client's command that is a result";
     }
 
     /** An operation and the state of its copies. */
@@ -200,7 +200,7 @@ public final class Linearizability<S> implements Invariant {
         private Violation violation(Cluster cluster, ClientEvent event, Tracked operation) {
             String part = model.spec().part(operation.invoked.command());
             return Violation.of(ID, List.of(cluster.name(event.node())),
-                    Clause.of("no order of the operations%s explains the answers: %s",
+                    Clause.of("no order of the operations%s explains the replies: %s",
                             part.isEmpty() ? "" : Clause.of(" on %s", part), operation.part.conflict()));
         }
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Searches for an order of the operations on one part of the data that explains every answer.
+ * Searches for an order of the operations on one part of the data that explains every reply.
  *
  * <p>The search is depth first, as in Jeannette Wing and Chun Gong, "Testing and Verifying Concurrent Objects", 1993.
  * The operation that is <i>due</i> is the first answered operation that is not in the order yet. The next operation in
@@ -30,7 +30,7 @@ import java.util.Set;
  *   <li>A guess that changes nothing, or after which the next operation leads to the state that it would have led to
  *       without the guess.
  *   <li>All operations of one kind except the first answered, because they are interchangeable.
- *   <li>All alternatives to a read that may come next and has the right answer, because they can follow the read.
+ *   <li>All alternatives to a read that may come next and has the right reply, because they can follow the read.
  * </ul>
  *
  * <p>Most solutions need few guesses, although many are possible. So the search first allows one guess in a row, and
@@ -189,7 +189,7 @@ final class LinearizationSearch<S> {
         path.add(frame);
     }
 
-    /** Appends all reads that may come next and have the right answer. */
+    /** Appends all reads that may come next and have the right reply. */
     private void read(Frame<S> frame) {
         List<Entry> answered = history.answered();
         int looked = -1;

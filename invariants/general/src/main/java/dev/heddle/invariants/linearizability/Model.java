@@ -16,7 +16,7 @@ record Model<S>(SequentialSpec<S> spec, Predicate<String> reads) {
         return new Model<>(spec, command -> false);
     }
 
-    /** Returns the state after an operation, or null if the answer is wrong in this state. */
+    /** Returns the state after an operation, or null if the reply is wrong in this state. */
     S step(S state, String command, Reply answer) {
         S after = spec.step(state, command, answer);
         if (after != null && reads.test(command) && !after.equals(state)) {

@@ -9,11 +9,11 @@ import java.util.Objects;
  * @param client the client that sent the command
  * @param command the text of the command
  * @param invokedAt the time when the command was first sent
- * @param answeredAt the time of the answer, or {@link #PENDING}
- * @param answer the answer, or null while the operation is pending
+ * @param answeredAt the time of the reply, or {@link #PENDING}
+ * @param answer the reply, or null while the operation is pending
  */
 record Operation(String client, String command, int invokedAt, int answeredAt, Reply answer) {
-    /** The time of a missing answer. The operation may take effect at any time, or never. */
+    /** The time of a missing reply. The operation may take effect at any time, or never. */
     static final int PENDING = Integer.MAX_VALUE;
 
     Operation {
@@ -24,17 +24,17 @@ record Operation(String client, String command, int invokedAt, int answeredAt, R
         }
     }
 
-    /** Returns an operation without an answer. */
+    /** Returns an operation without a reply. */
     static Operation pending(String client, String command, int invokedAt) {
         return new Operation(client, command, invokedAt, PENDING, null);
     }
 
-    /** Returns a copy with an answer. */
+    /** Returns a copy with a reply. */
     Operation answered(int at, Reply reply) {
         return new Operation(client, command, invokedAt, at, reply);
     }
 
-    /** Returns a copy without the answer. Every order that explains this operation also explains the copy. */
+    /** Returns a copy without the reply. Every order that explains this operation also explains the copy. */
     Operation relaxed() {
         return pending(client, command, invokedAt);
     }

@@ -17,7 +17,7 @@ final class OperationHistory<S> {
      * An operation in a history.
      *
      * @param number identifies the operation within the history
-     * @param place the position among the answered operations, by the time of their answers
+     * @param place the position among the answered operations, by the time of their replies
      */
     record Entry(int number, Operation operation, Kind kind, int place, boolean isRead) {
         boolean isPending() {
@@ -55,7 +55,7 @@ final class OperationHistory<S> {
         pending.add(new Entry(numbers++, operation, Kind.of(operation), NOWHERE, model.isRead(operation)));
     }
 
-    /** Adds the answer to an operation. It must be later than all other answers. */
+    /** Adds the reply to an operation. It must be later than all other replies. */
     Entry answered(Operation operation) {
         Entry before = refused(operation);
         return answered(before == null ? numbers++ : before.number, operation);
@@ -81,12 +81,12 @@ final class OperationHistory<S> {
         return steps;
     }
 
-    /** Returns the answered operations, by the time of their answers. */
+    /** Returns the answered operations, by the time of their replies. */
     List<Entry> answered() {
         return answered;
     }
 
-    /** Returns the operations without an answer. */
+    /** Returns the operations without a reply. */
     List<Entry> pending() {
         return pending;
     }

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The operations on one part of the data so far, with an order that explains their answers.
+ * The operations on one part of the data so far, with an order that explains their replies.
  *
- * <p>After each answer the order is extended. If that is not possible, its last operations are ordered anew, then twice
+ * <p>After each reply the order is extended. If that is not possible, its last operations are ordered anew, then twice
  * as many, and so on. If that takes too much work, a search orders all operations. Only this search can show that there
  * is no valid order.
  *
@@ -38,7 +38,7 @@ final class Part<S> {
         history.invoked(operation);
     }
 
-    /** Adds the answer to a pending operation and checks if there is still a valid order. */
+    /** Adds the reply to a pending operation and checks if there is still a valid order. */
     Verdict answered(Operation operation) {
         return check(history.answered(operation));
     }
@@ -104,7 +104,7 @@ final class Part<S> {
     }
 
     /**
-     * Returns operations whose answers contradict each other. If any of these answers were ignored, there would be a
+     * Returns operations whose replies contradict each other. If any of these replies were ignored, there would be a
      * valid order, or the search would reach its limit.
      */
     private List<Operation> minimalConflict() {

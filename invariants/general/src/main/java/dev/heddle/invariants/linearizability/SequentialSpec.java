@@ -3,7 +3,7 @@ package dev.heddle.invariants.linearizability;
 import dev.heddle.harness.invariant.Reply;
 
 /**
- * The sequential specification of the data: the effect and the answer of each operation on a single copy.
+ * The sequential specification of the data: the effect and the reply of each operation on a single copy.
  *
  * @param <S> the state: immutable, with {@code equals} and {@code hashCode}
  */
@@ -14,8 +14,8 @@ public interface SequentialSpec<S> {
     /**
      * Performs an operation.
      *
-     * @param answer the answer to the client, or null if it is unknown and any answer is right
-     * @return the state afterwards, or null if the answer is wrong in this state
+     * @param answer the reply to the client, or null if it is unknown and any answer is right
+     * @return the state afterwards, or null if the reply is wrong in this state
      */
     S step(S state, String command, Reply answer);
 

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param <S> the state of the data
  */
 final class Steps<S> {
-    /** Operations with equal commands and equal answers are of one kind. */
+    /** Operations with equal commands and equal replies are of one kind. */
     record Kind(String command, Reply answer) {
         static Kind of(Operation operation) {
             return new Kind(operation.command(), operation.answer());
@@ -52,7 +52,7 @@ final class Steps<S> {
         size = 0;
     }
 
-    /** Returns the state after an operation of this kind, or null if its answer is wrong. */
+    /** Returns the state after an operation of this kind, or null if its reply is wrong. */
     State<S> after(State<S> state, Kind kind) {
         State<S> known = state.next.get(kind);
         if (known != null || state.next.containsKey(kind)) {

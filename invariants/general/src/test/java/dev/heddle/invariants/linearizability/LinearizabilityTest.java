@@ -64,7 +64,7 @@ class LinearizabilityTest {
         tell(2, "ok");
         tell(1, "b");
         ask(3, "get k");
-        breaks(3, "a", "no order of the operations on k explains the answers:"
+        breaks(3, "a", "no order of the operations on k explains the replies:"
                 + " c0 put k a -> ok [1-2], c2 put k b -> ok [3-4], c3 get k -> a [5-6]; 1 more answered");
     }
 
@@ -76,7 +76,7 @@ class LinearizabilityTest {
         tell(1, "none");
         ask(2, "get k");
         breaks(2, "none",
-                "no order of the operations on k explains the answers: c0 put k a -> ok [1-2], c2 get k -> none [3-4]");
+                "no order of the operations on k explains the replies: c0 put k a -> ok [1-2], c2 get k -> none [3-4]");
     }
 
     @Test
@@ -86,7 +86,7 @@ class LinearizabilityTest {
         ask(1, "get k");
         tell(1, "none");
         ask(2, "get k");
-        breaks(2, "a", "no order of the operations on k explains the answers: c2 get k -> a [1-2]; 1 more answered");
+        breaks(2, "a", "no order of the operations on k explains the replies: c2 get k -> a [1-2]; 1 more answered");
     }
 
     @Test
@@ -94,7 +94,7 @@ class LinearizabilityTest {
         ask(0, "put k a");
         ask(1, "get k");
         tell(1, "a");
-        breaks(0, "refused", "no order of the operations on k explains the answers: c1 get k -> a [1-2]");
+        breaks(0, "refused", "no order of the operations on k explains the replies: c1 get k -> a [1-2]");
     }
 
     @Test
@@ -170,7 +170,7 @@ class LinearizabilityTest {
 
     @Test
     void duplicateTakesEffectAgainOnlyIfRepetitionsAreAllowed() {
-        String detail = "no order of the operations on k explains the answers:"
+        String detail = "no order of the operations on k explains the replies:"
                 + " c0 put k a -> ok [1-2], c1 put k b -> ok [3-4], c2 get k -> a [5-6]";
         twice();
         breaks(2, "a", detail);
@@ -204,7 +204,7 @@ class LinearizabilityTest {
         assertFalse(monitor.gaveUp());
         events.clear();
         ask(0, "get k");
-        breaks(0, "x", "no order of the operations on k explains the answers: c0 get k -> x [1-2]");
+        breaks(0, "x", "no order of the operations on k explains the replies: c0 get k -> x [1-2]");
     }
 
     @Test

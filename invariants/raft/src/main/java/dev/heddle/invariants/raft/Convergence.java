@@ -19,14 +19,14 @@ import java.util.Set;
  * in its term, its entries of that term are committed, and all members know that (the paper, §5.2 and §5.6; the thesis,
  * §3.9).
  *
- * <p>It is checked only at the fair end of an execution. If the target has a probe, which must be a command that is
+ * <p>It is checked only at the recovery phase of an execution. If the target has a probe, which must be a command that is
  * appended to the log, an entry of the leader's own term must be committed. Without a probe, the existing entries must
  * be committed.
  *
  * <p>In simulated time a probe may be in flight. There it is enough that the leader has committed an entry of its
  * term, and that the other members know of one. Latencies must be much shorter than election timeouts (§5.6).
  *
- * <p>In asynchronous time there are no false alarms. At the fair end messages take no time, so an election is over
+ * <p>In asynchronous time there are no false alarms. At the recovery phase messages take no time, so an election is over
  * before the next timer fires. A server whose log is behind may fire first and is refused, but it does not delay
  * the others, because only a granted vote or a leader resets their timers (§5.2). The first candidate with a majority's
  * votes wins. That takes at most two election timeouts, and one more with PreVote or CheckQuorum. Members that are down
@@ -60,7 +60,7 @@ record Convergence(Duration stays) implements Invariant {
 
     @Override
     public String needs() {
-        return LivenessMonitor.FAIR_END;
+        return LivenessMonitor.RECOVERY_PHASE;
     }
 
     private final class ConvergenceMonitor extends LivenessMonitor implements EventMonitor {

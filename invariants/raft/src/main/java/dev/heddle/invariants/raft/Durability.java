@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
  * Durability: a command that a client was told is committed survives any crash of a minority, and a crash and a
  * recovery of all servers (the paper, §5.3 and §8; the thesis, §3.8).
  *
- * <p>The function {@code acknowledged} reads the index of the committed command from an answer. The entry is the one
+ * <p>The function {@code acknowledged} reads the index of the committed command from a reply. The entry is the one
  * that the answering server holds at this index at that moment. From then on
  * <ol>
  *   <li>each leader of a term above that server's term must hold the entry, and
@@ -85,7 +85,7 @@ final class Durability extends RaftProperty {
     private Set<String> members;
     private boolean oneMembership = true;
 
-    /** @param acknowledged returns the index at which an answer says a command is committed, or 0 for other answers */
+    /** @param acknowledged returns the index at which a reply says a command is committed, or 0 for other replies */
     Durability(int nodes, ToLongFunction<String> acknowledged) {
         this.acknowledged = acknowledged;
         logs = new RaftLog[nodes];

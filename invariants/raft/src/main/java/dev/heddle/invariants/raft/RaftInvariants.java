@@ -49,10 +49,10 @@ public final class RaftInvariants {
      * Returns {@code durability}: a command that a client was told is committed survives any crash of a minority, and
      * a crash and a recovery of all servers (§5.3, §8).
      *
-     * @param acknowledged returns the index at which an answer says a command is committed, or 0 for other answers
+     * @param acknowledged returns the index at which a reply says a command is committed, or 0 for other replies
      */
     public static Invariant durability(ToLongFunction<String> acknowledged) {
-        return new RaftInvariant(Durability.ID, "an answer that tells a client the index of its committed command",
+        return new RaftInvariant(Durability.ID, "a reply that tells a client the index of its committed command",
                 nodes -> new Durability(nodes, acknowledged));
     }
 

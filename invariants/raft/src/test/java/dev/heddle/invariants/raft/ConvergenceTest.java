@@ -1,8 +1,8 @@
 package dev.heddle.invariants.raft;
 
+import static dev.heddle.invariants.raft.History.log;
 import static dev.heddle.invariants.raft.PlainView.follower;
 import static dev.heddle.invariants.raft.PlainView.leader;
-import static dev.heddle.invariants.raft.Story.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Convergence of four servers at the fair end of an execution. */
+/** Convergence of four servers at the recovery phase of an execution. */
 class ConvergenceTest {
     private final FakeCluster cluster = new FakeCluster(4);
     private final Monitor monitor = RaftInvariants.convergence().newMonitor();

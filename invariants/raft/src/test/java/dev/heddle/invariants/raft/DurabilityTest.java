@@ -1,8 +1,8 @@
 package dev.heddle.invariants.raft;
 
+import static dev.heddle.invariants.raft.History.log;
 import static dev.heddle.invariants.raft.PlainView.follower;
 import static dev.heddle.invariants.raft.PlainView.leader;
-import static dev.heddle.invariants.raft.Story.log;
 
 import java.util.List;
 import java.util.Set;
@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 /** Durability (§5.3, §8) on four servers, of which three are a majority. */
 class DurabilityTest {
     private static final PlainLog ONE = log(1);
-    private final Story story = new Story(RaftInvariants.durability(
+    private final History history = new History(RaftInvariants.durability(
             answer -> answer.startsWith("committed ") ? Long.parseLong(answer.substring("committed ".length())) : 0));
 
-    /** Returns a story in which three of four servers have the entry and n1 has acknowledged it. */
-    private Story acknowledged() {
-        return story.step(4, follower(1, log())).step(2, follower(1, ONE)).step(3, follower(1, ONE))
+    /** Returns a history in which three of four servers have the entry and n1 has acknowledged it. */
+    private History acknowledged() {
+        return history.step(4, follower(1, log())).step(2, follower(1, ONE)).step(3, follower(1, ONE))
                 .tells(1, "committed 1").step(1, leader(1, ONE).withCommitIndex(1));
     }
 
@@ -39,7 +39,7 @@ class DurabilityTest {
 
     @Test
     void unacknowledgedEntriesMayBeLost() {
-        story.step(1, leader(1, ONE)).step(2, follower(1, ONE)).step(3, follower(1, ONE)).tells(1, "no leader")
+        history.step(1, leader(1, ONE)).step(2, follower(1, ONE)).step(3, follower(1, ONE)).tells(1, "no leader")
                 .step(1, follower(1, log())).step(2, follower(1, log())).step(3, leader(2, log()));
     }
 
@@ -94,20 +94,20 @@ class DurabilityTest {
 
     @Test
     void losingAPrematurelyAcknowledgedEntryIsAViolation() {
-        story.tells(1, "committed 1").step(1, leader(1, ONE)).step(2, follower(1, log())).step(3, follower(1, log()))
+        history.tells(1, "committed 1").step(1, leader(1, ONE)).step(2, follower(1, log())).step(3, follower(1, log()))
                 .crash(1).breaks(1, again(log()), List.of("n1", "n2", "n3"),
                         "3 of 4 lack 1:c1t1 at index 1, which n1 told c1 is committed");
     }
 
     @Test
     void acknowledgingAMissingEntryIsAViolation() {
-        story.step(1, leader(1, ONE)).tells(1, "committed 2").breaks(1, leader(1, ONE), List.of("n1"),
+        history.step(1, leader(1, ONE)).tells(1, "committed 2").breaks(1, leader(1, ONE), List.of("n1"),
                 "n1 told c1 that its command is committed at index 2, its log ends at 1");
     }
 
     @Test
     void restartedServerMayLackTheEntryItJustAcknowledged() {
-        story.step(1, leader(1, ONE)).tells(1, "committed 1").step(1, again(log()));
+        history.step(1, leader(1, ONE)).tells(1, "committed 1").step(1, again(log()));
     }
 
     @Test
@@ -119,7 +119,7 @@ class DurabilityTest {
     @Test
     void onlyMembersCount() {
         Set<String> members = Set.of("n1", "n2", "n3");
-        story.step(4, follower(0, log()).withMembers(members)).step(3, follower(1, log()).withMembers(members))
+        history.step(4, follower(0, log()).withMembers(members)).step(3, follower(1, log()).withMembers(members))
                 .step(2, follower(1, ONE).withMembers(members)).tells(1, "committed 1")
                 .step(1, leader(1, ONE).withMembers(members))
                 .crash(2).breaks(2, again(log()).withMembers(members), List.of("n2", "n3"),

@@ -1,19 +1,19 @@
 package dev.heddle.invariants.raft;
 
+import static dev.heddle.invariants.raft.History.log;
 import static dev.heddle.invariants.raft.PlainView.follower;
 import static dev.heddle.invariants.raft.PlainView.leader;
-import static dev.heddle.invariants.raft.Story.log;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Election Safety (§5.2). */
 class ElectionSafetyTest {
-    private final Story story = new Story(RaftInvariants.electionSafety());
+    private final History history = new History(RaftInvariants.electionSafety());
 
     @Test
     void eachTermMayHaveItsLeader() {
-        story.step(1, leader(1, log())).idle()
+        history.step(1, leader(1, log())).idle()
                 .step(2, leader(2, log()))
                 .step(1, follower(2, log()))
                 .step(1, leader(3, log()));
@@ -21,29 +21,29 @@ class ElectionSafetyTest {
 
     @Test
     void aDeposedLeaderMayNotKnowYet() {
-        story.step(1, leader(1, log())).step(2, leader(2, log())).step(1, leader(1, log(1)));
+        history.step(1, leader(1, log())).step(2, leader(2, log())).step(1, leader(1, log(1)));
     }
 
     @Test
     void twoSimultaneousLeadersAreAViolation() {
-        story.step(1, leader(4, log())).step(2, follower(4, log()))
+        history.step(1, leader(4, log())).step(2, follower(4, log()))
                 .breaks(3, leader(4, log()), List.of("n1", "n3"), "n1 and n3 were both elected in term 4");
     }
 
     @Test
     void twoSuccessiveLeadersInATermAreAViolation() {
-        story.step(2, leader(4, log())).step(2, follower(5, log())).step(2, leader(6, log()))
+        history.step(2, leader(4, log())).step(2, follower(5, log())).step(2, leader(6, log()))
                 .breaks(1, leader(4, log()), List.of("n2", "n1"), "n2 and n1 were both elected in term 4");
     }
 
     @Test
     void aLeaderThatCrashedStillCounts() {
-        story.step(1, leader(4, log())).crash(1).step(1, follower(4, log()))
+        history.step(1, leader(4, log())).crash(1).step(1, follower(4, log()))
                 .breaks(2, leader(4, log()), List.of("n1", "n2"), "n1 and n2 were both elected in term 4");
     }
 
     @Test
     void sameLeaderTwiceIsAllowed() {
-        story.step(1, leader(4, log())).step(1, follower(4, log())).step(1, leader(4, log()));
+        history.step(1, leader(4, log())).step(1, follower(4, log())).step(1, leader(4, log()));
     }
 }

@@ -1,62 +1,62 @@
 package dev.heddle.invariants.raft;
 
+import static dev.heddle.invariants.raft.History.log;
 import static dev.heddle.invariants.raft.PlainView.follower;
 import static dev.heddle.invariants.raft.PlainView.leader;
-import static dev.heddle.invariants.raft.Story.log;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Leader Completeness (§5.4). */
 class LeaderCompletenessTest {
-    private final Story story = new Story(RaftInvariants.leaderCompleteness());
+    private final History history = new History(RaftInvariants.leaderCompleteness());
 
     @Test
     void aNewLeaderHasWhatWasCommitted() {
-        story.step(1, leader(1, log(1, 1)).withCommitIndex(2))
+        history.step(1, leader(1, log(1, 1)).withCommitIndex(2))
                 .step(2, follower(1, log(1, 1)).withCommitIndex(1))
                 .step(2, leader(2, log(1, 1))).idle();
     }
 
     @Test
     void uncommittedEntriesMayBeMissing() {
-        story.step(1, leader(1, log(1, 1)).withCommitIndex(1)).step(2, leader(2, log(1))).step(2, leader(2, log(1, 2)));
+        history.step(1, leader(1, log(1, 1)).withCommitIndex(1)).step(2, leader(2, log(1))).step(2, leader(2, log(1, 2)));
     }
 
     @Test
     void leaderOfTheSameOrALowerTermMayLackTheEntry() {
-        story.step(1, leader(1, log(1)))
+        history.step(1, leader(1, log(1)))
                 .step(2, leader(2, log(1, 2)).withCommitIndex(2))
                 .step(1, leader(1, log(1, 1)));
     }
 
     @Test
     void aMissingEntryIsAViolation() {
-        story.step(1, leader(1, log(1, 1)).withCommitIndex(2)).breaks(2, leader(2, log(1)), List.of("n2", "n1"),
+        history.step(1, leader(1, log(1, 1)).withCommitIndex(2)).breaks(2, leader(2, log(1)), List.of("n2", "n1"),
                 "n2, leader of term 2, lacks 1:c2t1 at index 2, which n1 had committed in term 1");
     }
 
     @Test
     void replacedEntryIsAViolation() {
-        story.step(1, leader(3, log(1, 3)).withCommitIndex(2)).breaks(2, leader(4, log(1, 2)), List.of("n2", "n1"),
+        history.step(1, leader(3, log(1, 3)).withCommitIndex(2)).breaks(2, leader(4, log(1, 2)), List.of("n2", "n1"),
                 "n2, leader of term 4, has 2:c2t2 and lacks 3:c2t3 at index 2, which n1 had committed in term 3");
     }
 
     @Test
     void aCommitUnderALeaderOfAHigherTermIsAViolation() {
-        story.step(1, leader(1, log(1))).step(2, leader(2, log())).breaks(1, leader(1, log(1)).withCommitIndex(1),
+        history.step(1, leader(1, log(1))).step(2, leader(2, log())).breaks(1, leader(1, log(1)).withCommitIndex(1),
                 List.of("n2", "n1"),
                 "n2, leader of term 2, lacks 1:c1t1 at index 1, which n1 had committed in term 1");
     }
 
     @Test
     void aLateCommitOfWhatTheNewLeaderHasIsFine() {
-        story.step(1, leader(1, log(1))).step(2, leader(2, log(1, 2))).step(1, leader(1, log(1)).withCommitIndex(1));
+        history.step(1, leader(1, log(1))).step(2, leader(2, log(1, 2))).step(1, leader(1, log(1)).withCommitIndex(1));
     }
 
     @Test
     void aLateCommitCountsForPastLeadersToo() {
-        story.step(1, leader(1, log(1))).step(2, leader(2, log(2))).step(2, follower(3, log(2))).crash(2)
+        history.step(1, leader(1, log(1))).step(2, leader(2, log(2))).step(2, follower(3, log(2))).crash(2)
                 .breaks(1, leader(1, log(1)).withCommitIndex(1), List.of("n2", "n1"),
                         "n2, leader of term 2, has 2:c1t2 and lacks 1:c1t1 at index 1,"
                                 + " which n1 had committed in term 1");
@@ -64,32 +64,32 @@ class LeaderCompletenessTest {
 
     @Test
     void aFollowerInANewerTermMakesTheCheckWeaker() {
-        story.step(1, follower(5, log(1)).withCommitIndex(1)).step(2, leader(4, log()));
+        history.step(1, follower(5, log(1)).withCommitIndex(1)).step(2, leader(4, log()));
     }
 
     @Test
     void theHistoryOutlivesACrash() {
-        story.step(1, leader(1, log(1)).withCommitIndex(1)).crash(1).step(1, follower(1, log(1)))
+        history.step(1, leader(1, log(1)).withCommitIndex(1)).crash(1).step(1, follower(1, log(1)))
                 .breaks(2, leader(2, log()), List.of("n2", "n1"),
                         "n2, leader of term 2, lacks 1:c1t1 at index 1, which n1 had committed in term 1");
     }
 
     @Test
     void theFormerLeaderMayBeElectedAgain() {
-        story.step(1, leader(1, log(1)).withCommitIndex(1)).crash(1).step(1, follower(1, log(1)))
+        history.step(1, leader(1, log(1)).withCommitIndex(1)).crash(1).step(1, follower(1, log(1)))
                 .step(1, leader(2, log(1)));
     }
 
     @Test
     void aLeaderThatLosesACommittedEntryIsAViolation() {
-        story.step(1, leader(1, log(1)).withCommitIndex(1)).step(2, leader(2, log(1, 2)))
+        history.step(1, leader(1, log(1)).withCommitIndex(1)).step(2, leader(2, log(1, 2)))
                 .breaks(2, leader(2, log()), List.of("n2", "n1"),
                         "n2, leader of term 2, lacks 1:c1t1 at index 1, which n1 had committed in term 1");
     }
 
     @Test
     void compactedEntriesAreAssumedPresent() {
-        story.step(1, leader(1, log(1, 1)).withCommitIndex(2))
+        history.step(1, leader(1, log(1, 1)).withCommitIndex(2))
                 .step(2, leader(2, log(1, 1).compactTo(2)))
                 .step(3, follower(2, log(1, 1, 2, 2).compactTo(3)).withCommitIndex(4))
                 .step(4, leader(3, log(1, 1, 2, 2)))
@@ -101,7 +101,7 @@ class LeaderCompletenessTest {
     /** Figure 8 (d): S1 committed index 2 of an earlier term because a majority stored it (§5.4.2). */
     @Test
     void committingAnEarlierTermsEntryByCountingIsAViolation() {
-        story.step(1, leader(2, log(1, 2)))
+        history.step(1, leader(2, log(1, 2)))
                 .step(2, follower(2, log(1, 2)))
                 .step(4, leader(3, log(1, 3)))
                 .step(1, follower(4, log(1, 2)))
@@ -114,14 +114,14 @@ class LeaderCompletenessTest {
 
     @Test
     void lastSnapshotEntryCountsAsCommitted() {
-        story.step(1, leader(1, log(1, 1).compactTo(2)).withCommitIndex(2))
+        history.step(1, leader(1, log(1, 1).compactTo(2)).withCommitIndex(2))
                 .breaks(2, leader(2, log(1)), List.of("n2", "n1"),
                         "n2, leader of term 2, lacks 1:(compacted) at index 2, which n1 had committed in term 1");
     }
 
     @Test
     void snapshotRevealsOnlyTheTerm() {
-        story.step(1, leader(1, log().append(1, "x").compactTo(1)).withCommitIndex(1))
+        history.step(1, leader(1, log().append(1, "x").compactTo(1)).withCommitIndex(1))
                 .step(2, leader(2, log().append(1, "y")))
                 .breaks(3, leader(3, log().append(2, "x")), List.of("n3", "n1"),
                         "n3, leader of term 3, has 2:x and lacks 1:(compacted) at index 1,"
@@ -130,7 +130,7 @@ class LeaderCompletenessTest {
 
     @Test
     void laterCommitRevealsTheCommandOfASnapshotEntry() {
-        story.step(1, leader(1, log().append(1, "x").compactTo(1)).withCommitIndex(1))
+        history.step(1, leader(1, log().append(1, "x").compactTo(1)).withCommitIndex(1))
                 .step(2, leader(2, log().append(1, "y")))
                 .breaks(3, follower(2, log().append(1, "x")).withCommitIndex(1), List.of("n2", "n1"),
                         "n2, leader of term 2, has 1:y and lacks 1:x at index 1, which n1 had committed in term 1");
@@ -138,13 +138,13 @@ class LeaderCompletenessTest {
 
     @Test
     void aSnapshotIsComparedWithPastLeadersToo() {
-        story.step(2, leader(2, log(2))).step(2, follower(3, log(2)))
+        history.step(2, leader(2, log(2))).step(2, follower(3, log(2)))
                 .breaks(1, leader(1, log(1, 1).compactTo(2)).withCommitIndex(2), List.of("n2", "n1"),
                         "n2, leader of term 2, lacks 1:(compacted) at index 2, which n1 had committed in term 1");
     }
 
     @Test
     void snapshotWithAnUnknownTermIsIgnored() {
-        story.step(1, leader(1, new PlainLog(3, List.of())).withCommitIndex(2)).step(2, leader(2, log(1)));
+        history.step(1, leader(1, new PlainLog(3, List.of())).withCommitIndex(2)).step(2, leader(2, log(1)));
     }
 }

@@ -1,6 +1,6 @@
 package dev.heddle.invariants.raft;
 
-import static dev.heddle.invariants.raft.Story.log;
+import static dev.heddle.invariants.raft.History.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

@@ -61,7 +61,7 @@ final class RaftModel {
     /** Probabilities in percent, drawn per execution. Some executions have no crashes or no snapshots. */
     private final int deliveries;
     private final int crashes;
-    private final int campaigns;
+    private final int searches;
     private final int compactions;
     private final int losses;
     private int commands;
@@ -73,7 +73,7 @@ final class RaftModel {
         this.defect = defect;
         deliveries = 50 + random.nextInt(45);
         crashes = Math.max(0, random.nextInt(20) - 5);
-        campaigns = 5 + random.nextInt(30);
+        searches = 5 + random.nextInt(30);
         compactions = Math.max(0, random.nextInt(100) - 50);
         losses = random.nextInt(40);
         servers = new Server[nodes];
@@ -109,8 +109,8 @@ final class RaftModel {
         } else if (choice < 20) {
             compact(server);
         } else if (!server.leader) {
-            if (random.nextInt(100) < campaigns) {
-                campaign(node, server);
+            if (random.nextInt(100) < searches) {
+                search(node, server);
             }
         } else if (choice < 25 && defect == Defect.LEADER_TRUNCATES && server.log.lastIndex() > server.commit) {
             server.log = server.log.truncateFrom(server.log.lastIndex());
@@ -155,7 +155,7 @@ final class RaftModel {
                 List.copyOf(all.subList(from, to)), server.commit, true));
     }
 
-    private void campaign(int node, Server server) {
+    private void search(int node, Server server) {
         server.term++;
         server.votedFor = node;
         server.candidate = true;

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An embedded H2 that all nodes share, for an application that uses H2. H2 must be on the scenario's class path.
+ * An embedded H2 that all nodes share, for an application that uses H2. H2 must be on the scenario's classpath.
  *
  * <p>The application connects to {@link #url} with its usual pool. Each statement, each commit and each result is an
  * event. The fault {@code slow-service} delays such an event, and the fault {@code service} breaks the connection
@@ -71,7 +71,7 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
             }
         } catch (ReflectiveOperationException e) {
             throw HookError.wrong(
-                    "the scenario", "uses H2, which is not on the class path; add com.h2database:h2:2.3.232");
+                    "the scenario", "uses H2, which is not on the classpath; add com.h2database:h2:2.3.232");
         } catch (SQLException | NoSuchAlgorithmException e) {
             throw HookError.threw("the schema of " + url, e);
         }
@@ -105,7 +105,7 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
     }
 
     /**
-     * Returns the committed rows that a query selects, for a property. Takes no virtual time.
+     * Returns the committed rows that a query selects, for a property. Takes no simulated time.
      *
      * @param query SQL in the syntax of H2; the search ends if it fails
      * @return one list of column values for each row

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>The methods that set something return this object, and must be called before {@code uses}. The methods that read
- * something are for properties, and take no virtual time.
+ * something are for properties, and take no simulated time.
  */
 @Experimental
 public final class Kafka implements Service<Map<String, List<String>>> {
@@ -214,7 +214,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
                         .map(InetSocketAddress::getHostString).distinct().toList();
     }
 
-    /** Returns brokers that have not started yet, on the class path of a program. */
+    /** Returns brokers that have not started yet, on the classpath of a program. */
     static KafkaBrokers load(Program program, KafkaBrokers.Layout layout) {
         ClassLoader scenario = SimulatedProcess.current().jvm().loader();
         List<Path> classPath = ProgramPaths.of(program);
@@ -291,7 +291,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     /**
      * Returns {@code TOPIC-all-published}: after all faults have ended, the topic has each of some values.
      *
-     * @param within the virtual time that the application needs to recover and to publish
+     * @param within the simulated time that the application needs to recover and to publish
      * @param expected returns the values that must be published, such as the orders that clients were told of
      */
     public Property published(String topic, Duration within, Function<States, ? extends Collection<String>> expected) {
@@ -306,7 +306,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     /**
      * Returns {@code TOPIC-records-survive}: after all faults have ended, the topic has each acknowledged record.
      *
-     * @param within the virtual time that the brokers need to recover
+     * @param within the simulated time that the brokers need to recover
      */
     public Property acknowledgedRecordsSurvive(String topic, Duration within) {
         return RecordCheck.eventually(topic + "-records-survive", within, states -> !acknowledged(topic).isEmpty(),

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * The brokers of one execution. This interface is internal: it connects {@link Kafka} with the code on the brokers'
- * class path.
+ * classpath.
  */
 @Experimental
 public interface KafkaBrokers {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A client's command to produce a record, with {@code acks=all}. Send it to {@link Kafka#servers}. The answer is the
+ * A client's command to produce a record, with {@code acks=all}. Send it to {@link Kafka#servers}. The reply is the
  * stored {@link KafkaRecord}, or an error.
  *
  * @param key the key, which is a {@linkplain KafkaRecord#text text or bytes} like the value; null for none

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * }</pre>
  *
  * <p>Each execution begins with the data that the scripts have left. The methods that set something return this object.
- * The methods that read something are for properties: they see committed rows, take no virtual time, and have no effect
+ * The methods that read something are for properties: they see committed rows, take no simulated time, and have no effect
  * on the server. A property is not checked while the server is down, or while a table that it reads is missing or
  * locked against readers.
  */
@@ -72,7 +72,7 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
     /**
      * Adds the statements of a file in UTF-8, such as the output of {@code pg_dump}; see {@link #sql}.
      *
-     * @param name a resource on the class path, or else a file
+     * @param name a resource on the classpath, or else a file
      * @throws IllegalArgumentException if there is neither
      */
     public Postgres script(String name) {

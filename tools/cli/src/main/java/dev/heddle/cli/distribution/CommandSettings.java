@@ -4,7 +4,7 @@ import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.secret.Secrets;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
-import dev.heddle.runner.search.CampaignSettings;
+import dev.heddle.runner.search.SearchPlan;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -27,7 +27,7 @@ import java.util.zip.ZipFile;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The command-line settings that all processes of a campaign must share. */
+/** The command-line settings that all processes of a search must share. */
 public final class CommandSettings {
     /** The options that may differ between processes. */
     private static final Set<String> OWN = options(setting -> setting.topic() == Setting.Topic.PROCESS,
@@ -49,8 +49,8 @@ public final class CommandSettings {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** @param classPath the jars and folders of the user's scenario */
-    static CampaignSettings of(CommandSpec command, SettingValues given, List<Path> classPath) {
+    /** @param classPath the jars and directories of the user's scenario */
+    static SearchPlan of(CommandSpec command, SettingValues given, List<Path> classPath) {
         SortedMap<String, String> values = new TreeMap<>();
         command.options().stream()
                 .filter(option -> !OWN.contains(option.longestName()))
@@ -61,7 +61,7 @@ public final class CommandSettings {
         List<Path> classes = Stream.concat(Launch.classPath().stream(), classPath.stream()).toList();
         values.put("the list of jars", classes.stream().map(CommandSettings::name).collect(Collectors.joining(", ")));
         classes.forEach(path -> values.merge("the checksum of " + name(path), checksum(path), String::concat));
-        return new CampaignSettings(values);
+        return new SearchPlan(values);
     }
 
     private static String name(Path path) {
@@ -95,7 +95,7 @@ public final class CommandSettings {
                 .allMatch(option -> RECORDED.stream().anyMatch(name -> option.startsWith(name + "=")));
     }
 
-    /** Returns a checksum of the names and contents in a file, folder or jar. Ignores timestamps. */
+    /** Returns a checksum of the names and contents in a file, directory or jar. Ignores timestamps. */
     private static String checksum(Path path) {
         CRC32 sum = new CRC32();
         try {

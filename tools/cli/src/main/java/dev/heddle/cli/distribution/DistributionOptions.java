@@ -6,11 +6,11 @@ import dev.heddle.runner.pipeline.FuzzResult;
 import dev.heddle.runner.save.MergedResults;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.ShardResult;
-import dev.heddle.runner.search.CampaignSettings;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.search.Joining;
-import dev.heddle.runner.search.Joining.SharedCampaign;
+import dev.heddle.runner.search.Joining.SharedSearch;
 import dev.heddle.runner.search.MergedSearch;
+import dev.heddle.runner.search.SearchPlan;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
@@ -22,13 +22,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that divide a campaign among machines. */
+/** The options that divide a search among machines. */
 public final class DistributionOptions {
     @Option(
             names = "--join",
             paramLabel = "HOST",
             split = ",",
-            description = "Share the campaign with the processes that run the same command on these machines, separated"
+            description = "Share the search with the processes that run the same command on these machines, separated"
                     + " by commas. 'kubernetes' finds the other pods of a job. All need the same secret in the"
                     + " environment variable " + Joining.SECRET + ".")
     private List<String> hosts = new ArrayList<>();
@@ -47,16 +47,16 @@ public final class DistributionOptions {
     private CommandSpec command;
 
     /**
-     * Runs a campaign with the configured distribution. Returns the exit code.
+     * Runs a search with the configured distribution. Returns the exit code.
      *
-     * @param classPath the jars and folders of the user's scenario
+     * @param classPath the jars and directories of the user's scenario
      */
     public int run(
             SettingValues values, List<Path> classPath, Consumer<String> notes, ToIntFunction<Distribution> search) {
         check(values);
         if (!hosts.isEmpty()) {
-            CampaignSettings settings = CommandSettings.of(command, values, classPath);
-            try (SharedCampaign shared = JoinJar.load().join(hosts, address, settings, notes)) {
+            SearchPlan settings = CommandSettings.of(command, values, classPath);
+            try (SharedSearch shared = JoinJar.load().join(hosts, address, settings, notes)) {
                 return search.applyAsInt(shared);
             }
         }

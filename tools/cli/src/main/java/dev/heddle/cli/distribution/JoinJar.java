@@ -16,7 +16,7 @@ final class JoinJar {
 
     private JoinJar() {}
 
-    /** Loads the implementation from the class path, or from the jar next to {@code heddle.jar}. */
+    /** Loads the implementation from the classpath, or from the jar next to {@code heddle.jar}. */
     static Joining load() {
         return ServiceLoader.load(Joining.class, JoinJar.class.getClassLoader()).findFirst().orElseGet(JoinJar::beside);
     }

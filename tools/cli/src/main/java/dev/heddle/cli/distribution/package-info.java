@@ -1,2 +1,2 @@
-/** One campaign on several machines: {@code --join}, {@code --shard} and {@code merge}. */
+/** One search on several machines: {@code --join}, {@code --shard} and {@code merge}. */
 package dev.heddle.cli.distribution;

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 /**
  * A scenario for the main method of a project, and the commands that run it.
  *
- * <p>The scenario lies outside of the build's source folders, so the build needs no dependency on Heddle. It guesses no
+ * <p>The scenario lies outside of the build's source directories, so the build needs no dependency on Heddle. It guesses no
  * commands and no properties, because a wrong guess would be a false alarm.
  *
  * @param files the texts of the files to write, by their paths in the project
- * @param commands lines for a shell in the folder of the project
+ * @param commands lines for a shell in the directory of the project
  */
 public record FirstScenario(Map<Path, String> files, List<String> commands) {
     private static final String TEMPLATE = """
@@ -53,7 +53,7 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
      * Reads a project, and writes nothing.
      *
      * @param wanted the name of the main class or an end of that name, or null for the project's only main class
-     * @throws UsageException if the folder has no build file, or not exactly one such class
+     * @throws UsageException if the directory has no build file, or not exactly one such class
      */
     public static FirstScenario of(Path project, String wanted) throws IOException {
         ProjectBuild build = ProjectBuild.in(project);
@@ -84,7 +84,7 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
         if (named.isEmpty()) {
             throw new UsageException("unknown main class '" + wanted + "' (known classes: " + names(all) + ")");
         } else if (named.size() > 1) {
-            throw new UsageException("there are several main classes: " + names(named) + "; run init in the folder of"
+            throw new UsageException("there are several main classes: " + names(named) + "; run init in the directory of"
                     + " one module, or name a class: " + Launch.commandLine(List.of("init", named.get(0).name())));
         }
         return named.get(0);
@@ -94,7 +94,7 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
         return classes.stream().map(MainClass::name).collect(Collectors.joining(", "));
     }
 
-    /** Returns the class path against which scenarios are compiled. The jars of the API lie beside heddle.jar. */
+    /** Returns the classpath against which scenarios are compiled. The jars of the API lie beside heddle.jar. */
     private static String api() {
         return Launch.classPath().stream()
                 .map(entry -> entry.endsWith("heddle.jar") ? entry.resolveSibling("*") : entry)

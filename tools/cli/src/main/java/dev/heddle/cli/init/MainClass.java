@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * A top-level class or object with a main method. It is found in the sources, so the project need not be built.
  *
- * @param module the folder that contains its {@code src}, relative to the project
+ * @param module the directory that contains its {@code src}, relative to the project
  * @param packageName empty for the unnamed package
  */
 record MainClass(Path module, String packageName, String simpleName) {

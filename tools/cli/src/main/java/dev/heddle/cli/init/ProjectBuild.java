@@ -13,13 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The build of a user's project, which is asked for the class path of the application. That includes the dependencies
+ * The build of a user's project, which is asked for the classpath of the application. That includes the dependencies
  * of tests, because a scenario may need some, such as H2.
  */
 record ProjectBuild(Path project, BuildTool tool) {
     private static final Path GRADLE_FILE = Path.of("src/heddle/class-path.gradle");
     private static final String GRADLE_SCRIPT = """
-            // An init script with a task that builds the current project, and prints its class path.
+            // An init script with a task that builds the current project, and prints its classpath.
             allprojects {
                 if (projectDir == gradle.startParameter.currentDir) {
                     tasks.register('printClassPath') {
@@ -35,7 +35,7 @@ record ProjectBuild(Path project, BuildTool tool) {
         BuildTool tool = BuildTool.in(project);
         if (tool == BuildTool.OTHER) {
             throw new UsageException("there is no pom.xml, build.gradle or build.sbt in " + project.toAbsolutePath()
-                    + "; run init in the root folder of your project");
+                    + "; run init in the root directory of your project");
         }
         return new ProjectBuild(project, tool);
     }
@@ -45,19 +45,19 @@ record ProjectBuild(Path project, BuildTool tool) {
         return tool == BuildTool.GRADLE ? Map.of(GRADLE_FILE, GRADLE_SCRIPT) : Map.of();
     }
 
-    /** Returns the shell commands that build a module, and put its class path into the variable {@code APP}. */
+    /** Returns the shell commands that build a module, and put its classpath into the variable {@code APP}. */
     List<String> commands(Path module) throws IOException {
         boolean root = module.toString().isEmpty();
-        String folder = quoted(module.toString());
+        String directory = quoted(module.toString());
         if (tool == BuildTool.MAVEN) {
             String target = quoted(module.resolve("target").toString());
             return List.of(
-                    program("mvnw", "mvn") + " -q" + (root ? "" : " -pl " + folder + " -am") + " compile"
+                    program("mvnw", "mvn") + " -q" + (root ? "" : " -pl " + directory + " -am") + " compile"
                             + " dependency:build-classpath -Dmdep.outputFile=target/class-path",
                     "APP=" + target + "/classes:$(cat " + target + "/class-path)");
         } else if (tool == BuildTool.GRADLE) {
-            // Gradle resolves the script's path from the folder of the module.
-            return List.of("APP=$(" + program("gradlew", "gradle") + " -q" + (root ? "" : " -p " + folder) + " -I "
+            // Gradle resolves the script's path from the directory of the module.
+            return List.of("APP=$(" + program("gradlew", "gradle") + " -q" + (root ? "" : " -p " + directory) + " -I "
                     + module.relativize(GRADLE_FILE) + " printClassPath | tail -n 1)");
         }
         String scope = root ? "" : sbtProject(module) + "/";

@@ -20,20 +20,20 @@ public final class ClassPathOption {
     @Option(
             names = "--classpath",
             paramLabel = "JARS",
-            description = "Jars and folders of your scenario and its libraries, separated by ':';"
+            description = "Jars and directories of your scenario and its libraries, separated by ':';"
                     + " repeatable. DIR/* stands for all jars in DIR. TARGET is then a class name.")
     private List<String> given = new ArrayList<>();
 
-    /** Returns the entries in order, each a folder or a jar. */
+    /** Returns the entries in order, each a directory or a jar. */
     public List<Path> paths() {
         List<Path> paths = new ArrayList<>();
         for (String part : given) {
             try {
                 List<Path> entries = TargetClassPath.parseClassPath(part);
-                TargetClassPath.requireUsable(entries, "class path");
+                TargetClassPath.requireUsable(entries, "classpath");
                 if (entries.isEmpty()) {
                     throw new UsageException("--classpath: there is no jar in '" + part
-                            + "'; name the jars and folders of your scenario and its libraries");
+                            + "'; name the jars and directories of your scenario and its libraries");
                 }
                 paths.addAll(entries);
             } catch (InvalidPathException e) {
@@ -45,20 +45,20 @@ public final class ClassPathOption {
         return paths;
     }
 
-    /** Returns true if Pekko is on the class path. */
+    /** Returns true if Pekko is on the classpath. */
     boolean hasPekko() {
         return TargetClassPath.hasPekko(paths());
     }
 
     /** Like {@link #arguments}, but a long option is written to a file of arguments, which the result names. */
-    public List<String> shortArguments(Path folder) {
+    public List<String> shortArguments(Path directory) {
         if (String.join(" ", given).length() <= SHORT_LENGTH) {
             return arguments();
         }
-        // Another run in the same folder may have another class path.
-        Path file = folder.resolve("classpath-" + Integer.toHexString(given.hashCode()));
+        // Another run in the same directory may have another classpath.
+        Path file = directory.resolve("classpath-" + Integer.toHexString(given.hashCode()));
         try {
-            Files.createDirectories(folder);
+            Files.createDirectories(directory);
             WholeFile.write(file, arguments().stream()
                     .map(word -> '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n")
                     .collect(Collectors.joining()));

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options for a target that only the command line has, because a build has a class path and no bundled targets. */
+/** The options for a target that only the command line has, because a build has a classpath and no bundled targets. */
 public final class TargetOptions {
     private static final String CONFIG = "--config";
 
@@ -48,7 +48,7 @@ public final class TargetOptions {
             return header;
         } else if (!target.equals("cluster")) {
             throw new UsageException(CONFIG + " is for the target 'cluster'; a scenario finds its application.conf on"
-                    + " the class path");
+                    + " the classpath");
         }
         ClusterSettings settings = ClusterSettings.read(config, classPath.hasPekko());
         notCovered = settings.notCovered();

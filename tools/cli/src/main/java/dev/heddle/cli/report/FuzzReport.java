@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 
-/** A campaign's result as JSON and as text. */
+/** A search's result as JSON and as text. */
 public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
     private static final int FEW_EXECUTIONS = 1000;
     private static final int MAX_CAUSES = 20;
@@ -33,10 +33,10 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("deliveries", tally().deliveries())
                 .put("seconds", Json.rounded(seconds()))
                 .put("deliveriesPerSecond", deliveriesPerSecond())
-                .put("virtualTime", virtualTime())
+                .put("simulatedTime", simulatedTime())
                 .put("endedBy", endedBy())
                 .put("violation", primary == null ? null : JsonParts.violation(primary.violation()))
-                .put("story", primary == null ? List.of() : primary.story().lines())
+                .put("explanation", primary == null ? List.of() : primary.explanation().lines())
                 .put("rejected", primary == null ? null : rejected(primary))
                 .put("found", primary == null ? null : found(primary, new Json()))
                 .put("minimized", primary == null ? null : minimized(primary))
@@ -52,7 +52,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("report", result.report());
     }
 
-    private Json virtualTime() {
+    private Json simulatedTime() {
         Extent extent = tally().extent();
         return new Json()
                 .put("totalSeconds", extent.totalMillis() / 1e3)
@@ -87,12 +87,12 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         };
     }
 
-    /** Returns the seconds from the start of the process to the first find, or to the end of the search. */
+    /** Returns the seconds from the start of the process to the first failure, or to the end of the search. */
     private double seconds() {
         return secondsBefore + result.search().nanosToFailure() / 1e9;
     }
 
-    /** Returns the seconds of the search, which goes on after the first find with {@code --keep-going}. */
+    /** Returns the seconds of the search, which goes on after the first failure with {@code --keep-going}. */
     private double searchSeconds() {
         return result.options().keepGoing() && !result.finds().isEmpty() ? tally().nanos() / 1e9 : seconds();
     }
@@ -107,7 +107,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 : JsonParts.rejected(find.verification());
     }
 
-    /** Returns the summary that is printed after the finds. */
+    /** Returns the summary that is printed after the failures. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (interrupted) {
@@ -145,7 +145,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .toList();
     }
 
-    /** Returns a table of the causes of all finds, if the search went on after a find. */
+    /** Returns a table of the causes of all failures, if the search went on after a failure. */
     private List<String> causes() {
         SortedMap<String, Long> counts = tally().extent().causes();
         if (!result.options().keepGoing() && !result.finds().isEmpty()) {
@@ -167,7 +167,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return lines;
     }
 
-    /** Returns a note that a cause is accepted, or has a saved find. Otherwise returns an empty text. */
+    /** Returns a note that a cause is accepted, or has a saved failure. Otherwise returns an empty string. */
     private String fate(String cause) {
         return result.plan().accepts(cause) ? "  (accepted)" : result.finds().stream()
                 .filter(find -> find.find().cause().equals(cause) && find.shortest() != null)
@@ -181,7 +181,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 : result.mistakes().stream().map(UsageException::getMessage).toList();
     }
 
-    /** Describes a find before minimization. */
+    /** Describes a failure before minimization. */
     public static List<String> lines(ScenarioFailure find) {
         List<String> lines = new ArrayList<>();
         if (find.uncontrolled() != null) {
@@ -204,7 +204,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return lines;
     }
 
-    /** Describes a minimized find. Names its file unless it is the primary find. */
+    /** Describes a minimized find. Names its file unless it is the primary failure. */
     private List<String> minimizedLines(ScenarioFailure find) {
         List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines());
         if (find != result.primary().orElse(null)) {
@@ -234,7 +234,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return result.finds().stream()
                 .filter(find -> find.violation() != null)
                 .map(find -> found(find, JsonParts.violation(find.violation())).put("minimized", minimized(find))
-                        .put("story", find.story().lines()))
+                        .put("explanation", find.explanation().lines()))
                 .toList();
     }
 

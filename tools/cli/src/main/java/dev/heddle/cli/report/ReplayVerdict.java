@@ -4,7 +4,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.report.explanation.Story;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.process.ExitCode;
@@ -24,7 +24,7 @@ import java.util.Locale;
  * @param message a one-line summary
  */
 public record ReplayVerdict(
-        String file, ScheduleFile source, Replay.Result result, int exit, String message, Story story) {
+        String file, ScheduleFile source, Replay.Result result, int exit, String message, Explanation explanation) {
     private static final int MAX_SKIPPED_SHOWN = 12;
 
     /** Compares a replay with the recorded violation. */
@@ -64,21 +64,21 @@ public record ReplayVerdict(
 
     /** Returns the result of a replay that the caller has judged. */
     public static ReplayVerdict of(ScheduleFile source, Replay.Result result, int exit, String message) {
-        return new ReplayVerdict(source.name(), source, result, exit, message, Story.NONE);
+        return new ReplayVerdict(source.name(), source, result, exit, message, Explanation.NONE);
     }
 
     /** Returns the result for a target that did something uncontrolled before the replay began. */
     public static ReplayVerdict rejected(String file, UncontrolledBehavior uncontrolled) {
         return new ReplayVerdict(file, null, Replay.Result.rejected(new Outcome.Rejected(uncontrolled), 0),
-                ExitCode.REJECTED, uncontrolled.what(), Story.NONE);
+                ExitCode.REJECTED, uncontrolled.what(), Explanation.NONE);
     }
 
     /** Returns the result for a schedule that could not be replayed. */
     public static ReplayVerdict failed(String file, int exit, String message) {
-        return new ReplayVerdict(file, null, null, exit, message, Story.NONE);
+        return new ReplayVerdict(file, null, null, exit, message, Explanation.NONE);
     }
 
-    public ReplayVerdict with(Story told) {
+    public ReplayVerdict with(Explanation told) {
         return new ReplayVerdict(file, source, result, exit, message, told);
     }
 
@@ -97,7 +97,7 @@ public record ReplayVerdict(
                 .put("message", message)
                 .put("expected", expected.isEmpty() ? null : expected)
                 .put("violation", violation())
-                .put("story", story.lines())
+                .put("explanation", explanation.lines())
                 .put("divergence", outcome instanceof Outcome.Diverged d
                         ? new DivergenceReport(source, d.divergence()).json()
                         : null)
@@ -145,7 +145,7 @@ public record ReplayVerdict(
             lines.addAll(suspects("possible causes"));
         }
         lines.addAll(skippedLines());
-        story.lines().stream().skip(1).forEach(lines::add);
+        explanation.lines().stream().skip(1).forEach(lines::add);
         if (result.outcome() instanceof Outcome.Violated) {
             lines.addAll(result.caveats().ofFind());
         }

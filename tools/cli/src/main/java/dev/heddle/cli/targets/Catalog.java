@@ -27,13 +27,13 @@ public final class Catalog {
     private static final String EMPTY_CLUSTER = "dev.heddle.api.%s.EmptyCluster";
 
     /**
-     * The classes of the bundled targets that have been used, by the name of their folder. All targets and workers of
+     * The classes of the bundled targets that have been used, by the name of their directory. All targets and workers of
      * this process share these classes.
      */
     private static final Map<String, TargetClassPath> OPENED = new HashMap<>();
 
     private final Map<String, Supplier<TargetFactory>> bundled;
-    /** The class loaders of closed targets, by their class paths. A replay of several schedules uses them again. */
+    /** The class loaders of closed targets, by their classpaths. A replay of several schedules uses them again. */
     private final Map<List<Path>, Queue<TargetClassPath>> spare = new ConcurrentHashMap<>();
 
     public Catalog(Map<String, Supplier<TargetFactory>> bundled) {
@@ -64,8 +64,8 @@ public final class Catalog {
     /**
      * Finds a target.
      *
-     * @param name a bundled name, or the name of a scenario class on the class path
-     * @param classPath the user's jars and folders; must be empty for a bundled target except {@code cluster}, which
+     * @param name a bundled name, or the name of a scenario class on the classpath
+     * @param classPath the user's jars and directories; must be empty for a bundled target except {@code cluster}, which
      *     runs with the Akka or Pekko that it finds there
      */
     public TargetSource open(String name, List<Path> classPath) {
@@ -103,10 +103,10 @@ public final class Catalog {
         return bundled("examples", "dev.heddle.examples." + scenario);
     }
 
-    private static synchronized TargetFactory bundled(String folder, String scenario) {
+    private static synchronized TargetFactory bundled(String directory, String scenario) {
         try {
-            return ScenarioSource.factory(OPENED.computeIfAbsent(folder, unopened -> TargetClassPath.open(
-                    BundledJars.unpack(folder, BundledJars.AKKA), Catalog.class.getClassLoader())), scenario);
+            return ScenarioSource.factory(OPENED.computeIfAbsent(directory, unopened -> TargetClassPath.open(
+                    BundledJars.unpack(directory, BundledJars.AKKA), Catalog.class.getClassLoader())), scenario);
         } catch (LoadingException e) {
             throw new UsageException(e.getMessage(), e);
         }

@@ -26,14 +26,14 @@ class ClusterSettingsTest {
             """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private String read(boolean ofPekko) throws IOException {
         return read(APPLICATION, ofPekko).text();
     }
 
     private ClusterSettings read(String text, boolean ofPekko) throws IOException {
-        return ClusterSettings.read(Files.writeString(folder.resolve("application.conf"), text).toFile(), ofPekko);
+        return ClusterSettings.read(Files.writeString(directory.resolve("application.conf"), text).toFile(), ofPekko);
     }
 
     @Test
@@ -50,7 +50,7 @@ class ClusterSettingsTest {
 
     @Test
     void replacesSecrets() throws IOException {
-        Path file = Files.writeString(folder.resolve("secret.conf"), "akka.discovery { password = abc, port = 1 }");
+        Path file = Files.writeString(directory.resolve("secret.conf"), "akka.discovery { password = abc, port = 1 }");
         assertEquals("akka.discovery.password=\"MASKED\",akka.discovery.port=1",
                 ClusterSettings.read(file.toFile(), false).text());
     }
@@ -64,7 +64,7 @@ class ClusterSettingsTest {
 
     @Test
     void listsWhatItLeavesOut() throws IOException {
-        Files.writeString(folder.resolve("roles.conf"), "pekko.cluster.roles = [shop]");
+        Files.writeString(directory.resolve("roles.conf"), "pekko.cluster.roles = [shop]");
         ClusterSettings settings = read(APPLICATION + """
                 include "roles"
                 include classpath("elsewhere.conf")

@@ -26,10 +26,10 @@ class ScenarioSourceTest {
     private static final Path CLASSES = Path.of("target/test-classes");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path jar() throws IOException {
-        Path jar = folder.resolve("canaries.jar");
+        Path jar = directory.resolve("canaries.jar");
         try (Stream<Path> classes = Files.list(CLASSES.resolve("dev/heddle/canary"));
                 JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             for (Path file : classes.sorted().toList()) {

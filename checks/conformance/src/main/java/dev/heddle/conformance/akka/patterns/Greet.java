@@ -26,7 +26,7 @@ record Greet(ActorRef<String> replyTo) implements Serializable {
         });
     }
 
-    /** Sends the request and waits for the answer. */
+    /** Sends the request and waits for the reply. */
     static String ask(Host host, RecipientRef<Greet> greeter) throws Exception {
         return await(AskPattern.ask(greeter, Greet::new, PATIENCE, host.typed().scheduler()));
     }

@@ -45,7 +45,7 @@ final class DispatcherSizes {
         return host.actor(props(handler).withDispatcher("own"));
     }
 
-    /** Blocks actors on a dispatcher, and asks one more actor there. Returns the answer or the failure. */
+    /** Blocks actors on a dispatcher, and asks one more actor there. Returns the reply or the failure. */
     private static Object askBesideBlocked(Host host, String dispatcher, int blocked, Duration timeout)
             throws Exception {
         CountDownLatch busy = new CountDownLatch(blocked);

@@ -17,7 +17,7 @@ final class Races {
     }
 
     /**
-     * Computes for a short, random time. This makes a race likely on the real runtime. It gives Heddle no hint, because
+     * Computes for a short, random time. This makes a race likely without Heddle. It gives Heddle no hint, because
      * it neither waits nor touches shared memory.
      */
     static void compute() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The answers of remoting if a peer is missing or has stopped. The build runs this class on the plain runtime, and
+ * The replies of remoting if a peer is missing or has stopped. The build runs this class without Heddle, and
  * {@code OutcomesTest} runs it in Heddle.
  */
 @Tag("long")

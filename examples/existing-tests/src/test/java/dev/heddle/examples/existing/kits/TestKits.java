@@ -83,8 +83,8 @@ class TestKits {
 
     @Test
     @Timeout(value = 5, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void temporaryFile(@TempDir Path folder) throws Exception {
-        Path file = folder.resolve("greeting");
+    void temporaryFile(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("greeting");
         CompletableFuture.runAsync(() -> assertTrue(file.toFile().mkdir()), system.dispatcher()).get();
         assertTrue(Files.exists(file));
     }

@@ -1,0 +1,138 @@
+package dev.heddle.akka.actor;
+
+import akka.actor.ActorSystemImpl;
+import akka.actor.AllDeadLetters;
+import akka.actor.Dropped;
+import akka.actor.UnhandledMessage;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigValueType;
+import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.StableText;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedThread;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The methods that the advice for explanations calls. They do nothing unless an execution is being explained. */
+public final class ExplanationAdvice {
+    private static final Pattern DURATION =
+            Pattern.compile("\\d+(\\.\\d+)? ?(ms|millis|(milli)?seconds?|s|m|minutes?|h|hours?)");
+
+    private ExplanationAdvice() {}
+
+    private static boolean isWanted() {
+        return StepNotes.current() != null && ActorHost.current() != null;
+    }
+
+    private static void note(Note.Kind kind, Function<Texts, Clause> clause) {
+        Texts texts = ActorHost.current().texts();
+        StepNotes.note(kind, () -> SimulatedJvm.withoutEffect(() -> clause.apply(texts)));
+    }
+
+    /** Called when a handler begins or ends. A test kit's actors run within the handlers of their callers. */
+    static void switchesActor() {
+        StepNotes notes = StepNotes.current();
+        if (notes != null && SimulatedThread.currentOwner() != null) {
+            Note note = new Note(Note.Kind.ACTOR, Clause.NONE, SimulatedThread.currentOwner().name(), Note.Site.NONE);
+            notes.addLazily(() -> note);
+        }
+    }
+
+    /** Called when an exception leaves an actor of a test, which is no violation by itself. */
+    static void threw(Throwable thrown) {
+        if (isWanted()) {
+            note(Note.Kind.LOSS, texts -> Clause.of("throws %s", texts.normalize(StableText.of(thrown))));
+        }
+    }
+
+    /** Called before an event is published, which may be the report of a lost message. */
+    public static void publishes(Object event) {
+        if (event instanceof AllDeadLetters dead && isWanted() && Texts.isOwn(dead.message())) {
+            note(Note.Kind.LOSS, texts -> describe(dead, texts.text(texts.state(dead.message())),
+                    texts.normalize(dead.recipient() == null ? "" : dead.recipient().path().toString())));
+        }
+    }
+
+    private static Clause describe(AllDeadLetters dead, String message, String receiver) {
+        if (dead instanceof UnhandledMessage) {
+            return Clause.of("has no handler for %s", message);
+        } else if (dead instanceof Dropped dropped) {
+            return Clause.of("drops %s (%s)", message, dropped.reason());
+        }
+        return receiver.endsWith("deadLetters")
+                ? Clause.send(message, Clause.of("dead letters"))
+                : Clause.of(Clause.Type.DEAD_LETTER, "loses %s as a dead letter to %s", message, receiver);
+    }
+
+    /** Called before an ask gets its reply. */
+    public static void replies(Object message) {
+        if (message != null && isWanted()
+                && (!Texts.isInternal(message) || message.getClass().getName().contains(".Status"))) {
+            note(Note.Kind.ACTION,
+                    texts -> Clause.of(Clause.Type.REPLY, "replies %s", texts.text(texts.state(message))));
+        }
+    }
+
+    public static void stashes() {
+        does(Clause.Type.STASH, "stashes the message");
+    }
+
+    public static void stops() {
+        does(Clause.Type.STOP, "stops");
+    }
+
+    /** Notes an action that matters only if the running actor belongs to the application. */
+    static void does(Clause.Type type, String template, Object... arguments) {
+        if (isWanted() && Activity.current().actor() != null && Activity.current().actor().isApplication()) {
+            StepNotes.note(Note.Kind.ACTION, () -> Clause.of(type, template, arguments));
+        }
+    }
+
+    /** Called when the buffer of a stream is full, and drops elements. */
+    public static void overflows(Object strategy) {
+        StepNotes.note(Note.Kind.LOSS,
+                () -> Clause.of("drops an element, because the buffer of a stream is full (%s)", Texts.kind(strategy)));
+    }
+
+    /**
+     * Notes the read of a duration. Returns the value that the reader gets, which is prolonged if the explanation is
+     * testing whether this setting matters.
+     */
+    public static ConfigValue reads(String path, ConfigValue value) {
+        if (value.valueType() != ConfigValueType.STRING || !isWanted()
+                || !DURATION.matcher((String) value.unwrapped()).matches()) {
+            return value;
+        }
+        StepNotes notes = StepNotes.current();
+        ActorSystemImpl system = ActorHost.current().system();
+        return SimulatedJvm.withoutEffect(() -> {
+            long nanos = value.atKey("value").getDuration("value").toNanos();
+            String name = Stream.ofNullable(system == null ? null : system.settings())
+                    .flatMap(settings -> paths(settings.config().root(), value)).map(full -> full.substring(1))
+                    .filter(full -> full.endsWith(path)).sorted().findFirst().orElse(path);
+            if (!name.contains(".")) {
+                // The last part of a path does not identify a setting.
+                return value;
+            }
+            boolean isDefault = value.origin().description().contains("reference.conf");
+            notes.add(isDefault ? Note.Kind.DEFAULT_SETTING : Note.Kind.SETTING, Clause.value(nanos), name);
+            return notes.isProlonged(name)
+                    ? ConfigValueFactory.fromAnyRef(nanos * StepNotes.PROLONGATION / 1_000_000 + " ms")
+                    : value;
+        });
+    }
+
+    /** Returns the paths of a value, each with a leading dot. Most readers know only the last part of the path. */
+    private static Stream<String> paths(ConfigValue within, ConfigValue value) {
+        if (!(within instanceof ConfigObject object)) {
+            return Stream.ofNullable(within == value ? "" : null);
+        }
+        return object.keySet().stream().flatMap(key -> paths(object.get(key), value).map(rest -> "." + key + rest));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.heddle.explanationfiles;
+
+import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleException;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.loading.TargetClassPath;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.ScenarioSource;
+import dev.heddle.runner.check.TestClassPath;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** The schedules in the directory {@code schedules} of a module. Their replays pass one class loader on to each other. */
+public final class SavedFinds implements AutoCloseable {
+    private final List<Path> classPath;
+    private final Queue<TargetClassPath> spare = new ConcurrentLinkedQueue<>();
+
+    public SavedFinds(Class<?> test) {
+        classPath = TestClassPath.of(test);
+    }
+
+    public ResolvedTarget open(Header header) {
+        return ResolvedTarget.open(new ScenarioSource(header.target(), classPath, spare), header, "");
+    }
+
+    /** Asserts that a schedule has a violation, and that its {@link ExplanationFile} is current and has some facts. */
+    public void tells(String name, String... facts) throws IOException, ScheduleException {
+        Path file = Path.of("schedules", name + ".schedule");
+        Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
+        try (ResolvedTarget target = open(schedule.header())) {
+            Replay.Result result = new Replay(schedule, false, 1, false).run(target.target(), target.invariants());
+            if (!(result.outcome() instanceof Outcome.Violated)) {
+                throw new AssertionError(file + " has no violation: " + result.outcome());
+            }
+            List<String> explanation = result.explanation(target).lines();
+            ExplanationFile.check(file, explanation);
+            for (String fact : facts) {
+                if (!explanation.toString().contains(fact)) {
+                    throw new AssertionError(fact + " is missing in " + explanation);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        spare.forEach(TargetClassPath::close);
+    }
+}

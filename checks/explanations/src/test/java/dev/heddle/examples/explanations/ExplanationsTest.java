@@ -1,0 +1,33 @@
+package dev.heddle.examples.explanations;
+
+import dev.heddle.explanationfiles.SavedFinds;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The explanations of bugs that others have reported. Each explanation must name the cause that the report gives. */
+@Tag("nightly")
+class ExplanationsTest {
+    @AutoClose
+    private static final SavedFinds FINDS = new SavedFinds(ExplanationsTest.class);
+
+    @Test
+    void namesThePoisonPillAndTheDeadLetter() throws Exception {
+        FINDS.tells("PassivatedCustomer", "PoisonPill", "dead letter");
+    }
+
+    @Test
+    void namesTheClosedConnectionAndItsSetting() throws Exception {
+        FINDS.tells("KeepAliveRace", "backend closes", "akka.http.server.idle-timeout");
+    }
+
+    @Test
+    void namesTheRefusedOffer() throws Exception {
+        FINDS.tells("QueueOffers", "Too many concurrent offers");
+    }
+
+    @Test
+    void namesTheWritesAndTheCommit() throws Exception {
+        FINDS.tells("EarlyCommit", "Broker.append", "committed from 0");
+    }
+}

@@ -1,0 +1,157 @@
+package dev.heddle.harness.fuzz;
+
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.strategy.Outcome;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Runs executions 0, 1, 2, … on several workers until a violation is found or the budget is used up.
+ *
+ * <p>Execution <i>i</i> depends only on the seed, <i>i</i> and the options. The reported failure is the one with the
+ * lowest <i>i</i>: workers take numbers in order and finish all executions below a failure. So the result does not depend
+ * on the number of workers.
+ */
+public final class Search {
+    private final Supplier<Target> targets;
+    private final SearchOptions options;
+    private final ExecutionQueue queue;
+    private final SearchWorkers pool;
+    /** The highest execution number that a worker has taken, plus one. */
+    private final AtomicLong upcoming = new AtomicLong();
+    /** The failure with the lowest execution number, by its kind. */
+    private final Map<String, Find> finds = new HashMap<>();
+    private final List<Worker> workers = new CopyOnWriteArrayList<>();
+    private final Function<Thread, ThreadSample> sampler;
+    private Predicate<String> accepted = signature -> false;
+    private long startNanos;
+
+    /**
+     * Creates a search that runs all its executions in this process.
+     *
+     * @param targets creates a target for each worker, on the worker's thread
+     */
+    public Search(Supplier<Target> targets, SearchOptions options) {
+        this(targets, options, new LocalQueue(options, 0, 1));
+    }
+
+    /** Creates a search that runs the executions of a queue. */
+    public Search(Supplier<Target> targets, SearchOptions options, ExecutionQueue queue) {
+        this(targets, options, queue, ThreadSample::of);
+    }
+
+    /** @param sampler takes samples of a worker that makes no progress */
+    Search(Supplier<Target> targets, SearchOptions options, ExecutionQueue queue,
+            Function<Thread, ThreadSample> sampler) {
+        this.targets = targets;
+        this.options = options;
+        this.queue = queue;
+        this.sampler = sampler;
+        pool = new SearchWorkers(queue::stop);
+    }
+
+    /**
+     * Only counts the violations with certain failure signatures, so that the search goes on. Call it before
+     * {@link #run}.
+     */
+    public Search accepting(Predicate<String> signatures) {
+        accepted = signatures;
+        return this;
+    }
+
+    /** Runs the search and blocks until it has ended. Rethrows unexpected exceptions of workers. */
+    public SearchResult run(Runnable tick) {
+        startNanos = WallClock.nanos();
+        pool.run(options.jobs(), this::work, tick);
+        return new SearchResult(finds(), tally());
+    }
+
+    private void work() {
+        Worker worker = new Worker(options);
+        workers.add(worker);
+        String name = Thread.currentThread().getName();
+        Callable<Object> executions = Executors.callable(() -> {
+            // A queue that several processes share tells its workers apart by their names.
+            Thread.currentThread().setName(name);
+            worker.run(targets.get(), this::take, this::found);
+        });
+        try {
+            HangGuard.call(executions, List.of(worker.progress()), () -> false, sampler);
+        } catch (UncontrolledException e) {
+            if (!e.behavior().hangs()) {
+                throw e;
+            }
+            Find find = worker.hung(e.behavior(), upcoming.get());
+            if (worker.hasBegun()) {
+                found(find);
+            } else {
+                // Opening the target hangs in this process. Other processes of the search may still succeed.
+                keep(find);
+                queue.stop();
+            }
+        }
+    }
+
+    /** Returns the number of the next execution, or -1 if there is none to run. */
+    private long take() {
+        long number = queue.next();
+        upcoming.accumulateAndGet(number + 1, Math::max);
+        return number;
+    }
+
+    /** Stops the search after the running executions have ended. Any thread may call this method. */
+    public void stop() {
+        pool.stop();
+    }
+
+    /** Returns the earliest failure so far or, with keep-going, the earliest failure of each kind. */
+    public List<Find> finds() {
+        synchronized (finds) {
+            // Ignore finds after the first fatal failure, because they depend on the number of workers.
+            long last = finds.values().stream()
+                    .filter(Search::ends)
+                    .mapToLong(Find::execution)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+            return finds.values().stream()
+                    .filter(find -> find.execution() <= last)
+                    .sorted(Comparator.comparingLong(Find::execution))
+                    .limit(options.keepGoing() ? Long.MAX_VALUE : 1)
+                    .toList();
+        }
+    }
+
+    /** Returns the running totals of all workers. */
+    public Tally tally() {
+        return workers.stream().map(Worker::tally).reduce(Tally.NONE, Tally::plus)
+                .lasting(WallClock.nanos() - startNanos);
+    }
+
+    private void keep(Find find) {
+        synchronized (finds) {
+            finds.merge(options.kindOf(find), find, (a, b) -> a.execution() <= b.execution() ? a : b);
+        }
+    }
+
+    private void found(Find find) {
+        if (ends(find) || !accepted.test(find.cause())) {
+            keep(find);
+            queue.found(find, !options.keepGoing() || ends(find));
+        }
+    }
+
+    /** Returns true if a failure ends the search even with keep-going. */
+    private static boolean ends(Find find) {
+        return !(find.outcome() instanceof Outcome.Violated);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.heddle.harness.fuzz;
+
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.StrategyFactory;
+import java.util.Set;
+
+/**
+ * The executions of a search and its limits.
+ *
+ * @param header the header of every execution's schedule, with the search's seed
+ * @param invariants the ids of the invariants to check
+ * @param executions the maximum number of executions
+ * @param timeNanos the time after which no execution starts
+ * @param jobs the number of workers
+ * @param keepGoing false to stop at the first violation
+ */
+public record SearchOptions(
+        Header header,
+        Set<String> invariants,
+        RunOptions run,
+        StrategyFactory strategy,
+        FuzzSettings settings,
+        long executions,
+        long timeNanos,
+        int jobs,
+        boolean keepGoing) {
+    public SearchOptions {
+        invariants = Set.copyOf(invariants);
+    }
+
+    /**
+     * Returns the kind of a failure. The search keeps one failure of each kind. Different bugs of a cluster often violate a
+     * property in the same way, so the kinds of fault count too if executions have a time limit. Such executions have
+     * only a few faults.
+     */
+    public String kindOf(Find find) {
+        boolean byFaults = run.limits().timed() && find.outcome() instanceof Outcome.Violated violated
+                && violated.violation().kind().isEmpty();
+        return byFaults ? find.shape() + " " + FailureSignature.faults(find.schedule()) : find.shape();
+    }
+}

@@ -1,0 +1,77 @@
+package dev.heddle.harness.fuzz;
+
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.strategy.StrategyFactory;
+import dev.heddle.harness.toy.Bug;
+import dev.heddle.harness.toy.ToyTarget;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A builder for searches on the toy target. */
+record SearchSetup(
+        ToyTarget target, long seed, long executions, long timeNanos, int jobs, boolean keepGoing,
+        StrategyFactory strategy) {
+    static final long FOREVER = Long.MAX_VALUE;
+    static final Runnable NO_TICK = () -> {};
+
+    static SearchSetup of(Bug bug, long executions) {
+        return new SearchSetup(ToyTarget.of(3, bug), 1, executions, FOREVER, 1, false, Strategies.all().get(0));
+    }
+
+    SearchSetup strategy(StrategyFactory other) {
+        return new SearchSetup(target, seed, executions, timeNanos, jobs, keepGoing, other);
+    }
+
+    SearchSetup with(ToyTarget other) {
+        return new SearchSetup(other, seed, executions, timeNanos, jobs, keepGoing, strategy);
+    }
+
+    SearchSetup jobs(int number) {
+        return new SearchSetup(target, seed, executions, timeNanos, number, keepGoing, strategy);
+    }
+
+    SearchSetup seed(long number) {
+        return new SearchSetup(target, number, executions, timeNanos, jobs, keepGoing, strategy);
+    }
+
+    SearchSetup nanos(long limit) {
+        return new SearchSetup(target, seed, executions, limit, jobs, keepGoing, strategy);
+    }
+
+    SearchSetup goingOn() {
+        return new SearchSetup(target, seed, executions, timeNanos, jobs, true, strategy);
+    }
+
+    SearchOptions options() {
+        return new SearchOptions(
+                Header.of("toy", 3, seed),
+                target.invariants().stream().map(Invariant::id).collect(Collectors.toSet()),
+                RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(80),
+                strategy,
+                target.settings(NetworkKind.FIFO),
+                executions,
+                timeNanos,
+                jobs,
+                keepGoing);
+    }
+
+    Search search() {
+        return new Search(() -> target, options());
+    }
+
+    SearchResult run() {
+        return search().run(NO_TICK);
+    }
+
+    /** Returns the failures in serialized form, for comparison. */
+    static List<String> bytes(SearchResult result) {
+        return result.finds().stream()
+                .map(f -> f.execution() + " " + f.shape() + "\n" + ScheduleFormat.write(f.schedule()))
+                .toList();
+    }
+}

@@ -1,0 +1,59 @@
+package dev.heddle.minimizer.engine;
+
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.minimizer.Execution;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A cache of the results of recovery phases (fault-free final phases), keyed by the preceding events.
+ *
+ * <p>After equal events a deterministic target is in the same state, and a recovery phase leaves no choices. Many candidates
+ * differ only in events that are not possible, and a recovery phase is often a hundred times longer than the rest.
+ */
+final class RecoveryPhases {
+    private static final int MAX_EVENTS = 200_000;
+
+    /** The executions, with null for one without a violation. */
+    private final Map<Schedule, Execution> known = new HashMap<>();
+    private int events;
+    /** The events of the current execution up to its recovery phase, or null before that. */
+    private Schedule begun;
+
+    /** Returns a strategy that follows another one, but ends the execution before a recovery phase with a known result. */
+    Strategy skippingKnown(Strategy strategy, Header header) {
+        begun = null;
+        return world -> {
+            Action action = strategy.choose(world);
+            if (action instanceof Event event && event.last()) {
+                List<Event> before = new ArrayList<>(world.history().events());
+                before.add(event);
+                begun = new Schedule(header, before);
+            }
+            return known.containsKey(begun) ? null : action;
+        };
+    }
+
+    /** Returns the known result of the execution that has just ended, or else remembers and returns its own. */
+    Execution result(Execution own) {
+        if (begun != null && !known.containsKey(begun)) {
+            if (events > MAX_EVENTS) {
+                forget();
+            }
+            events += begun.events().size() + (own == null ? 0 : own.events().size() + own.recoveryPhaseEvents().size());
+            known.put(begun, own);
+        }
+        return known.getOrDefault(begun, own);
+    }
+
+    void forget() {
+        known.clear();
+        events = 0;
+    }
+}

@@ -1,0 +1,91 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.invariant.Violation;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The explanation of a violation.
+ *
+ * @param failing all steps of the execution that can be put into words, of which the explanation {@linkplain Line#told tells}
+ *     a few
+ * @param passing the steps of the nearest passing execution that correspond to the told ones, or differ from them;
+ *     empty if none was found
+ */
+public record Explanation(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
+    public static final int MAX_LINES = 15;
+    /** The explanation of an execution that needs none. */
+    public static final Explanation NONE = new Explanation("", List.of(), List.of(), Conclusion.of());
+
+    private static final int PLACE_COLUMN = 100;
+
+    /**
+     * A step in words.
+     *
+     * @param step its number from 1, as on the page and in the debugger
+     * @param time its simulated time, such as {@code 5.001s}, or an empty string if time is not simulated
+     * @param actor the actor, thread, node or client that acts, or an empty string for the network
+     * @param place a file and a line, such as {@code Cart.java:41}, or an empty string
+     */
+    public record Line(int step, String time, String actor, String text, String place, boolean told) {}
+
+    /**
+     * The findings that follow the steps.
+     *
+     * @param sentences the findings in words. The last one says how the execution passes, or that this is unknown.
+     * @param passes true if a passing execution was found
+     * @param difference the first step that differs without the seeded bugs, or null
+     */
+    public record Conclusion(List<String> sentences, boolean passes, FirstDifference difference) {
+        /** Returns a conclusion without a passing execution or a difference. */
+        public static Conclusion of(String... sentences) {
+            return new Conclusion(List.of(sentences), false, null);
+        }
+    }
+
+    /** Returns an explanation that only says why there is none. */
+    public static Explanation untold(Violation violation, String reason) {
+        return new Explanation(violation.headline(), List.of(), List.of(),
+                Conclusion.of("No explanation was found: " + reason + "."));
+    }
+
+    /** Returns the sentence that says under which condition the execution passes, if there is one. */
+    public Optional<String> passCondition() {
+        return conclusion.passes ? Optional.of(ending().get(ending().size() - 1)) : Optional.empty();
+    }
+
+    public List<String> ending() {
+        return conclusion.sentences;
+    }
+
+    public FirstDifference difference() {
+        return conclusion.difference;
+    }
+
+    public List<Line> told() {
+        return failing.stream().filter(Line::told).toList();
+    }
+
+    /** Returns the headline, followed by the indented {@link #body}. */
+    public List<String> lines() {
+        return headline.isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of(headline), body().stream().map("  "::concat)).toList();
+    }
+
+    /** Returns the told steps in columns, and the ending. */
+    public List<String> body() {
+        List<Line> told = told();
+        return Stream.concat(told.stream().map(line -> {
+            Line last = told.get(told.size() - 1);
+            String text = aligned(line.step + ". ", last.step + ". ")
+                    + (last.time.matches("|0\\.000s") ? "" : aligned(line.time, last.time) + "  ") + line.text;
+            return (text + " ".repeat(Math.max(2, PLACE_COLUMN - text.length())) + line.place).stripTrailing();
+        }), ending().stream()).toList();
+    }
+
+    private static String aligned(String text, String longest) {
+        return " ".repeat(Math.max(0, longest.length() - text.length())) + text;
+    }
+}

@@ -1,0 +1,293 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.delivery.Deviations;
+import dev.heddle.harness.event.Arrive;
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.TaskKind;
+import dev.heddle.harness.event.TimerKind;
+import dev.heddle.harness.external.Command;
+import dev.heddle.harness.fault.Crash;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Clause.Type;
+import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.run.ExecutionRecord.Message;
+import dev.heddle.harness.run.NodeChange;
+import dev.heddle.harness.run.NodeState.DiskUse;
+import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Quantity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The effects of each step: the actions that matter to a reader, such as sends and writes, each as a clause. */
+final class StepEffects {
+    /** The shortest wait that an explanation mentions. Libraries poll at shorter intervals. */
+    static final long MOMENT_NANOS = 15_000_000;
+
+    private static final int MOMENT_STEPS = 1_000;
+    private static final String SETTING_TIMER = "(start|schedule|set).*";
+    private static final Pattern SENDING = Pattern.compile("tell|\\$bang|forward|ask.*|\\$qmark.*");
+
+    private final AnnotatedExecution execution;
+    private final Violation violation;
+    private final int end;
+    private final Outline outline;
+    /** The steps that use each variable, the actors, tasks and threads of these steps, and the changed variables. */
+    private final Map<String, Set<Integer>> uses = new HashMap<>();
+    private final Map<String, Set<Object>> users = new HashMap<>();
+    private final Set<String> written = new HashSet<>();
+    private final Map<Integer, List<Message>> ended;
+    /** The last step in which each node goes down. Only the writes and syncs before that step matter. */
+    private final Map<String, Integer> lastCrashes = new HashMap<>();
+
+    StepEffects(AnnotatedExecution execution, Violation violation) {
+        this.execution = execution;
+        this.violation = violation;
+        end = execution.end(violation);
+        outline = new Outline(execution.record());
+        ended = execution.record().messages().stream().collect(Collectors.groupingBy(message -> message.ended() - 1));
+        for (int step = 0; step < execution.size(); step++) {
+            NodeChange node = execution.step(step).node();
+            if (node != null && !node.after().up()) {
+                lastCrashes.put(node.node(), step);
+            }
+            for (Note note : execution.notes(step)) {
+                if (note.kind() == Kind.READ || note.kind() == Kind.WRITE) {
+                    uses.computeIfAbsent(note.about(), any -> new HashSet<>()).add(step);
+                    users.computeIfAbsent(note.about(), any -> new HashSet<>())
+                            .add(execution.task(step) < 0 ? execution.owner(step) : execution.task(step));
+                }
+                if (note.kind() == Kind.WRITE && uses.get(note.about()).size() > 1) {
+                    written.add(note.about());
+                }
+            }
+        }
+    }
+
+    /** Returns true if the application has sent or gets a message, or has set a timer. */
+    boolean isOwn(Handover handover) {
+        return !outline.isInternal(handover) && !outline.isOfLibrary(handover.owner())
+                && !execution.origin(handover).protocol()
+                || handover instanceof Deliver && SENDING.matcher(execution.origin(handover).site().callee()).matches()
+                        && !handover.owner().matches(".*(deadLetterListener|log\\d+-\\w+)")
+                || execution.origin(handover).external();
+    }
+
+    /** Returns the effects of a step in their order, each as a note with its final clause. */
+    List<Note> of(int step) {
+        List<Note> effects = new ArrayList<>();
+        String owner = execution.owner(step);
+        String running = owner;
+        for (Note note : execution.notes(step)) {
+            if (step == end && AnnotatedExecution.fails(note, violation)) {
+                effects.add(new Note(Kind.LOSS, Clause.of("fails"), "",
+                        new Note.Site(note.value().replaceFirst("[^@]*@?", ""), "")));
+                return effects;
+            }
+            running = note.kind() == Kind.ACTOR && !(execution.event(step) instanceof Crash) ? note.about() : running;
+            Note effect = effect(note, step);
+            if (effect != null) {
+                String doer = note.kind() == Kind.CHANGE ? execution.step(step).nodeName() : running;
+                boolean nested = !doer.equals(owner) && !doer.equals(Event.nodeOf(owner)) && note.kind() != Kind.LOG
+                        && !effect.about().equals(Sentences.name(doer)) && !effect.clause().is(Type.CONSEQUENCE);
+                effects.add(!nested ? effect : with(effect, effect.kind(),
+                        Clause.of(Type.CONSEQUENCE, "%s %s", Sentences.name(doer), effect.clause())));
+            }
+        }
+        StepRecord record = execution.step(step);
+        record.output().answers().stream().filter(answer -> !execution.isOfClient(step))
+                .map(answer -> Clause.of("answers %s with %s", answer.client(), answer.text()))
+                .forEach(answer -> effects.add(plain(Kind.CHANGE, answer)));
+        Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(new Note(Kind.LOSS,
+                Clause.of("throws %s", step != end ? thrown.exception()
+                        : thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")),
+                "", execution.placeOfThrow(step))));
+        if (execution.isIntervention(step)) {
+            addLosses(step, effects);
+        }
+        if (step <= lastCrashes.getOrDefault(record.nodeName(), -1) && record.node().before() != null
+                && !execution.isOfServer(step)) {
+            addDiskUse(record.node().before().disk(), record.node().after().disk(), effects);
+        }
+        return effects;
+    }
+
+    private static Note plain(Kind kind, Clause clause) {
+        return new Note(kind, clause, "", Note.Site.NONE);
+    }
+
+    private static Note with(Note note, Kind kind, Clause clause) {
+        return new Note(kind, clause, note.about(), note.site());
+    }
+
+    private Note effect(Note note, int step) {
+        boolean placed = !note.place().isEmpty();
+        if (isRedundant(note, step)) {
+            return null;
+        }
+        return switch (note.kind()) {
+            case LOSS -> !note.about().equals(LogLine.DISK) ? note
+                    : with(note, Kind.LOSS, Clause.of(Type.CONSEQUENCE, "%s", note.clause()));
+            case CHANGE, EVENT, ACTION -> note;
+            case CREATION ->
+                execution.event(step) instanceof Command || execution.step(step).node() == null
+                        || execution.owner(step).endsWith(Sentences.JOURNAL)
+                                ? null : creation(note);
+            case WRITE -> !isWorthTelling(note, step) ? null
+                    : written.contains(note.about()) ? note : with(note, Kind.LOG, note.clause());
+            case READ -> note.about().startsWith(Note.TABLE)
+                    || users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
+            case LOG -> LibraryLog.isNoise(note) ? null
+                    : with(note, LibraryLog.isWarning(note) ? Kind.EVENT : Kind.LOG,
+                            Clause.of(Type.LOG, "logs \"%s\"", LibraryLog.excerpt(note)));
+            case WAIT -> !placed || note.clause().isEmpty() && endsSoon(step) ? null
+                    : note.clause().isEmpty() ? with(note, Kind.WAIT, Clause.of("waits in %s", note.site().callee()))
+                            : note;
+            default -> null;
+        };
+    }
+
+    /** Returns true for a note that a fault, a change or a send of the same step says as well. */
+    private boolean isRedundant(Note note, int step) {
+        return switch (note.clause().type()) {
+            case STOP ->
+                note.place().isEmpty() && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
+            case CALL -> note.place().isEmpty() && !execution.isOfClient(step);
+            case DEAD_LETTER -> execution.event(step) instanceof Crash;
+            case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
+                    .anyMatch(sent -> sent.owner().endsWith("/ask"));
+            default -> note.kind() == Kind.LOG && execution.owner(step).matches(".*/log\\d+-\\w+")
+                    && execution.event(step).delivery() instanceof Deliver deliver
+                    && deliver.message().text().contains("InitializeLogger");
+        };
+    }
+
+    /** Returns true if the code that waits in a step goes on a moment later. */
+    private boolean endsSoon(int step) {
+        return IntStream.range(step + 1, Math.min(execution.size(), step + MOMENT_STEPS))
+                .takeWhile(later -> execution.step(later).nanos() - execution.step(step).nanos() < MOMENT_NANOS)
+                .anyMatch(later -> execution.owner(later).equals(execution.owner(step))
+                        && endsWait(execution.event(later)));
+    }
+
+    private static boolean endsWait(Event event) {
+        Event handled = event instanceof Arrive arrive ? arrive.handover() : event;
+        return handled instanceof Run run && run.kind() == TaskKind.RESUME
+                || handled instanceof Fire fire && fire.kind() == TimerKind.WAKE_UP;
+    }
+
+    /** Returns false for a write that no other step sees, or that the visible state of its actor sums up. */
+    private boolean isWorthTelling(Note write, int step) {
+        NodeChange node = execution.step(step).node();
+        boolean shown = node != null && node.node().equals(execution.owner(step)) && !node.after().fields().isEmpty();
+        return !execution.has(step, Kind.CHANGE)
+                && (users.get(write.about()).size() > 1 || !shown && uses.get(write.about()).size() > 1);
+    }
+
+    private Note creation(Note note) {
+        Message message = execution.record().messages().get(Integer.parseInt(note.about()));
+        Handover created = message.delivery();
+        if (created instanceof Run run && run.resumesAt() != null) {
+            return run.resumesAt().equals(Deviations.AFTER_SEND) ? null
+                    : new Note(Kind.EVENT, Clause.of("is preempted"), "", new Note.Site(run.resumesAt(), ""));
+        } else if (created instanceof Deliver deliver) {
+            String receiver = Sentences.name(deliver.owner());
+            boolean lost = message.ended() == message.sent() && !isLocal(deliver);
+            boolean passedOn = execution.origin(created).step() + 1 != message.sent();
+            Object shown = deliver.owner().equals(deliver.message().from()) && execution.task(message.sent() - 1) < 0
+                    ? Clause.of("itself")
+                    : receiver;
+            Clause send = Clause.send(
+                    Sentences.brief(deliver.message().text()), lost ? Clause.of("%s (lost on the way)", shown) : shown);
+            return !isOwn(created) || passedOn ? null : new Note(Kind.ACTION, send, receiver, note.site());
+        } else if (execution.origin(created).external()) {
+            // The database's answer is created on the caller's thread, but is not the caller's effect.
+            return ((Run) created).kind() == TaskKind.SQL_RESULT ? null
+                    : with(note, Kind.ACTION, Sentences.exchangeBegins((Run) created));
+        } else if (note.place().isEmpty()) {
+            return null;
+        } else if (created instanceof Fire fire) {
+            boolean fires = message.ended() > 0 && fire.equals(execution.event(message.ended() - 1));
+            return fires && note.site().callee().matches(SETTING_TIMER) ? with(note, Kind.WAIT,
+                    Clause.of(Type.SET_TIMER, "sets the timer %s to %s", fire.timer(),
+                            Sentences.duration(note.nanos())))
+                    : null;
+        }
+        return !isOwn(created) ? null : switch (((Run) created).kind()) {
+            case FUTURE -> with(note, Kind.CREATION, Clause.of("starts %s", execution.nameOfTask((Run) created)));
+            case START -> with(note, Kind.CREATION, Clause.of("starts %s", Sentences.name(created.owner())));
+            case RESUME -> note.site().callee().matches(SENDING + "|shutdown")
+                    || Sentences.isMachinery(created) ? null
+                            : with(note, Kind.CREATION, Clause.of("wakes %s", Sentences.name(created.owner())));
+            default -> null;
+        };
+    }
+
+    static boolean isLocal(Deliver deliver) {
+        return Event.nodeOf(deliver.message().from()).equals(deliver.message().receivingNode());
+    }
+
+    private static void addDiskUse(DiskUse before, DiskUse after, List<Note> effects) {
+        if (after.written() > before.written()) {
+            effects.add(plain(Kind.ACTION, Clause.of(
+                    after.synced() == after.written() ? "writes %s with a sync" : "writes %s without a sync",
+                    records(after.written() - before.written()))));
+        } else if (after.synced() > before.synced()) {
+            effects.add(plain(Kind.ACTION, Clause.of("syncs %s", records(after.synced() - before.synced()))));
+        }
+    }
+
+    /** Adds the messages and records that a fault has destroyed. */
+    private void addLosses(int step, List<Note> effects) {
+        ended.getOrDefault(step, List.of()).stream().map(Message::delivery)
+                .filter(lost -> isOwn(lost) && !lost.equals(execution.event(step).delivery()))
+                .map(lost -> loss(lost, step)).filter(Objects::nonNull).limit(2)
+                .forEach(loss -> effects.add(plain(Kind.EVENT, loss)));
+        NodeChange node = execution.step(step).node();
+        int records = node == null || node.before() == null || node.after().up() ? 0
+                : node.before().disk().written() - node.after().disk().written();
+        if (records > 0) {
+            effects.add(plain(Kind.LOSS, Clause.of("loses %s that it had not synced", records(records))));
+        }
+    }
+
+    /** Returns the loss of a message, timer or task in a step, or null if it is not worth telling. */
+    private Clause loss(Handover lost, int step) {
+        if (lost instanceof Deliver deliver) {
+            return Clause.of(Type.CONSEQUENCE, "%s is lost", deliver.message().words(Sentences::brief));
+        } else if (lost instanceof Fire fire && isForgotten(fire, step)) {
+            return Clause.of(Type.CONSEQUENCE, "the timer %s is lost", fire.timer());
+        }
+        return execution.origin(lost).external() ? Clause.of(Type.CONSEQUENCE, "\"%s\" is lost", ((Run) lost).task())
+                : null;
+    }
+
+    private static Clause records(int count) {
+        return Clause.of(Quantity.of(count, "record"));
+    }
+
+    /** Returns true if the owner of a timer runs after a crash, but sets no timer any more. */
+    private boolean isForgotten(Fire timer, int crash) {
+        return execution.origin(timer).site().callee().matches(SETTING_TIMER)
+                && IntStream.range(crash + 1, execution.size()).mapToObj(execution::owner)
+                        .anyMatch(timer.owner()::equals)
+                && execution.record().messages().stream().filter(later -> later.sent() > crash).map(Message::delivery)
+                        .noneMatch(later -> later instanceof Fire && later.owner().equals(timer.owner())
+                                && execution.origin(later).site().callee().matches(SETTING_TIMER));
+    }
+}

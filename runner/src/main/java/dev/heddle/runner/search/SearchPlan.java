@@ -1,0 +1,45 @@
+package dev.heddle.runner.search;
+
+import dev.heddle.runner.UsageException;
+import java.nio.charset.StandardCharsets;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
+
+/**
+ * The settings that all processes of a search have in common.
+ *
+ * @param values the options and the checksums of the classes by name; empty for an option that was not given
+ */
+public record SearchPlan(SortedMap<String, String> values) {
+    public SearchPlan {
+        values = new TreeMap<>(values);
+    }
+
+    /** Returns a hash of the settings. */
+    public String id() {
+        return UUID.nameUUIDFromBytes(values.toString().getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /**
+     * Compares the settings with those of another process.
+     *
+     * @param other returns the other process's value, given the name and the value here
+     * @throws UsageException if a value differs
+     */
+    public void compare(BinaryOperator<String> other) {
+        values.forEach((name, value) -> {
+            String there = other.apply(name, value);
+            if (!there.equals(value)) {
+                throw new UsageException("the processes of a search must have the same settings, but " + name + " is "
+                        + shown(value) + " here and " + shown(there) + " in another one; use the same command and jars"
+                        + " everywhere");
+            }
+        });
+    }
+
+    private static String shown(String value) {
+        return value.isEmpty() ? "not set" : "'" + value + "'";
+    }
+}

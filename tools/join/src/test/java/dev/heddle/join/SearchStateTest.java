@@ -1,0 +1,68 @@
+package dev.heddle.join;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.join.SearchState.Block;
+import dev.heddle.join.SearchState.Request;
+import dev.heddle.report.json.JsonMapper;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SearchStateTest {
+    private static final SearchState TWO_BLOCKS =
+            next(next(SearchState.begin(100), "a", null, 10), "b", null, 20);
+
+    private static SearchState next(SearchState state, String worker, Block finished, long size) {
+        return state.next(new Request(worker, finished, size, 7), other -> true);
+    }
+
+    @Test
+    void workersGetBlocksInOrder() {
+        assertEquals(List.of(new Block(0, 10, "a"), new Block(10, 30, "b")), TWO_BLOCKS.blocks());
+        SearchState next = next(TWO_BLOCKS, "a", new Block(0, 10, "a"), 1000);
+        assertEquals(new Block(30, 100, "a"), next.block("a").orElseThrow());
+    }
+
+    @Test
+    void workerThatAsksTwiceKeepsItsBlock() {
+        assertEquals(TWO_BLOCKS, next(TWO_BLOCKS, "a", null, 10));
+    }
+
+    @Test
+    void blockOfVanishedWorkerIsTakenOver() {
+        SearchState next = TWO_BLOCKS.next(new Request("c", null, 5, 7), worker -> !worker.equals("a"));
+        assertEquals(new Block(0, 10, "c"), next.block("c").orElseThrow());
+        assertTrue(next.block("a").isEmpty());
+    }
+
+    @Test
+    void lastFindEndsTheSearchWhenLowerBlocksAreFinished() {
+        SearchState found = TWO_BLOCKS.found("kind", 15, true);
+        assertFalse(found.over(), "execution 9 may find something, too");
+        SearchState finished = next(found, "a", new Block(0, 10, "a"), 10);
+        assertTrue(next(finished, "b", new Block(10, 30, "b"), 10).over());
+    }
+
+    @Test
+    void lowestExecutionOfEachKindIsKept() {
+        SearchState found = TWO_BLOCKS.found("x", 15, false).found("y", 12, false).found("x", 3, false);
+        assertEquals(Map.of("x", 3L, "y", 12L), found.finds());
+    }
+
+    @Test
+    void noBlockIsGivenOutAfterTheTimeIsUp() {
+        SearchState late = TWO_BLOCKS.timeIsUp(0);
+        assertFalse(late.over());
+        SearchState finished = next(late, "a", new Block(0, 10, "a"), 10);
+        assertTrue(next(finished, "b", new Block(10, 30, "b"), 10).over());
+    }
+
+    @Test
+    void textRoundTrips() {
+        SearchState state = TWO_BLOCKS.found("one two", 12, false);
+        assertEquals(state, JsonMapper.DEFAULT.read(JsonMapper.DEFAULT.write(state), SearchState.class));
+    }
+}
