@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 
-/** Two of five nodes crash, ten seconds apart, and the other three shut down. Control: both crash at once. */
+/** Two of five nodes crash, ten seconds apart, and the other three shut down. Control: both crash simultaneously. */
 public final class CrashesEndCluster {
     private CrashesEndCluster() {}
 
@@ -17,7 +17,7 @@ public final class CrashesEndCluster {
         if (arguments.length == 0) {
             LoopbackCluster.report("a healthy majority has shut down", () -> run(cluster));
         } else {
-            // A node that is going to crash. It also ends if the first JVM ends and so closes its input.
+            // A node that is going to crash. It also exits if the first JVM exits, which closes its input.
             try {
                 cluster.start(Integer.parseInt(arguments[0]), 1);
                 System.in.read();

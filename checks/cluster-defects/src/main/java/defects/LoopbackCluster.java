@@ -20,12 +20,12 @@ import org.apache.pekko.remote.transport.ThrottlerTransportAdapter.SetThrottle;
 import org.apache.pekko.remote.transport.ThrottlerTransportAdapter.ThrottleMode;
 import org.apache.pekko.remote.transport.ThrottlerTransportAdapter.Unthrottled$;
 
-/** The nodes n1, n2, … of a cluster in this JVM. They talk over Artery's TCP transport on the ports 25521, 25522, … */
+/** The nodes n1, n2, … of a cluster in this JVM. They talk over Artery's TCP transport on ports 25521, 25522, … */
 final class LoopbackCluster {
-    /** True to run the control experiment, in which the defect does not show. */
+    /** True to run the control experiment, in which the defect does not occur. */
     static final boolean CONTROL = Boolean.getBoolean("control");
 
-    /** The setting that {@link #cut} needs: Artery's test mode can drop all messages of a link. */
+    /** The setting that {@link #cut} needs: Artery's test mode can drop all messages on a link. */
     static final String TEST_MODE = "pekko.remote.artery.advanced.test-mode = on\n";
 
     private static final String NAME = "cluster";
@@ -63,7 +63,7 @@ final class LoopbackCluster {
         return nodes.get(node);
     }
 
-    /** Starts a node, lets it join another node or itself, and waits until it is up. */
+    /** Starts a node, has it join another node or itself, and waits until it is up. */
     void start(int node, int seed) throws Exception {
         ActorSystem system = ActorSystem.create(NAME, ConfigFactory.parseString(config)
                 .withFallback(ConfigFactory.parseString("pekko.remote.artery.canonical.port = " + (BASE_PORT + node)))
@@ -76,7 +76,7 @@ final class LoopbackCluster {
         note("n" + node + " is up");
     }
 
-    /** Starts the nodes in their order, so that n1 is the oldest, and gives them time to learn about each other. */
+    /** Starts the nodes in order, so that n1 is the oldest, and gives them time to learn about each other. */
     void form(int size) throws Exception {
         for (int node = 1; node <= size; node++) {
             start(node, 1);
@@ -103,7 +103,7 @@ final class LoopbackCluster {
     }
 
     private void setLink(int one, int other, ThrottleMode mode) throws Exception {
-        // Java has no name for this object of Scala.
+        // This Scala object cannot be referenced from Java source.
         Direction both = (Direction) Class.forName(Direction.class.getName() + "$Both$").getField("MODULE$").get(null);
         for (int node : new int[] {one, other}) {
             var provider = (RemoteActorRefProvider) ((ExtendedActorSystem) node(node)).provider();
@@ -125,12 +125,12 @@ final class LoopbackCluster {
         System.out.printf("%5.1f s  %s%n", (System.nanoTime() - START_NANOS) / 1e9, event);
     }
 
-    /** An experiment that returns true if the defect showed. */
+    /** An experiment that returns true if the defect occurred. */
     interface Experiment {
         boolean run() throws Exception;
     }
 
-    /** Runs an experiment, prints its result, and ends the JVM. The exit code is 1 if the experiment has failed. */
+    /** Runs an experiment, prints its result, and exits the JVM. The exit code is 1 if the experiment failed. */
     static void report(String defect, Experiment experiment) {
         try {
             System.out.println(experiment.run() ? "DEFECT: " + defect : "the defect did not show");

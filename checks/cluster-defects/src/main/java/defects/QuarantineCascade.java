@@ -18,15 +18,15 @@ import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.remote.artery.ThisActorSystemQuarantinedEvent;
 
 /**
- * An operator downs n1; there is no fault. Every node needs 15 seconds to shut down. In that time n1 quarantines n2,
- * which downs itself and quarantines n3, and so on. Control: nodes need one second.
+ * An operator downs n1; there is no fault. Every node takes 15 seconds to shut down. In that time n1 quarantines n2,
+ * which downs itself and quarantines n3, and so on. Control: nodes take one second.
  */
 public final class QuarantineCascade {
     private static final Duration CLEAN_UP = Duration.ofSeconds(CONTROL ? 1 : 15);
     private static final String CONFIG =
             "pekko.coordinated-shutdown.phases.before-actor-system-terminate.timeout = 30s";
 
-    /** For each healthy node, the member that first told it of a quarantine. */
+    /** For each healthy node, the member that first notified it of a quarantine. */
     private static final Map<Integer, Integer> QUARANTINED_BY = new ConcurrentHashMap<>();
 
     private QuarantineCascade() {}
@@ -54,7 +54,7 @@ public final class QuarantineCascade {
         system.actorOf(Props.create(Neighbor.class, Neighbor::new), "neighbor");
     }
 
-    /** Sends messages only to the previous node, so that the steps of the cascade can be told apart. */
+    /** An actor that sends messages only to the previous node, so that the steps of the cascade can be told apart. */
     private static final class Neighbor extends AbstractActorWithTimers {
         private final Cluster cluster = Cluster.get(getContext().getSystem());
         private final int node = LoopbackCluster.number(cluster.selfAddress());

@@ -10,7 +10,10 @@ import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.Receptionist.Listing;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
-/** An actor registers with the receptionist and subscribes to it, which stops it. Control: a message adapter. */
+/**
+ * An actor registers with the receptionist and subscribes to it, which stops the receptionist. Control: a message
+ * adapter.
+ */
 public final class ReceptionistStops {
     private static final ServiceKey<Listing> PEER = ServiceKey.create(Listing.class, "peer");
 

@@ -5,7 +5,7 @@ import static defects.LoopbackCluster.note;
 
 /**
  * The link between n1 and n2 fails for ten seconds. One second after it is healed, n3 is cut off, and both sides run
- * the singleton. This depends on the moment of the last gossip, so it shows in about every second run. Control: n3 is
+ * the singleton. This depends on the timing of the last gossip, so it occurs in about half of all runs. Control: n3 is
  * cut off after six seconds.
  */
 public final class SecondFailure {

@@ -28,7 +28,7 @@ public final class Heddle {
         settings().fuzz(scenario);
     }
 
-    /** Returns settings to change, as in {@code Heddle.settings().seed(7).faults(CRASH).fuzz(ShopTest::shop)}. */
+    /** Returns customizable settings, as in {@code Heddle.settings().seed(7).faults(CRASH).fuzz(ShopTest::shop)}. */
     public static Fuzzer settings() {
         return new CheckSettings();
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The bodies of HTTP messages as JSON. */
+/** JSON conversion for HTTP message bodies. */
 final class JsonBodies {
     private JsonBodies() {}
 
@@ -35,7 +35,7 @@ final class JsonBodies {
         return value;
     }
 
-    /** Returns the JSON of a map, a collection or a record. Other objects within them are written as strings. */
+    /** Returns the JSON for a map, a collection or a record. Other objects within them are written as strings. */
     static String write(Object body) {
         return JsonWriter.string(plain(body));
     }

@@ -24,10 +24,10 @@ public interface NodeSpec<S> {
     interface Actor<S> extends NodeSpec<S> {}
 
     /**
-     * An actor within a node, as the receiver of commands.
+     * An actor within a node, used as a command receiver.
      *
      * @param name the name of the node
-     * @param path the path of the actor, without its first slash
+     * @param path the path of the actor, without its leading slash
      */
     record Child<S>(String name, String path) implements NodeSpec<S> {}
 }

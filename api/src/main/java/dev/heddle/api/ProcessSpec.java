@@ -94,12 +94,12 @@ public final class ProcessSpec implements NodeSpec<Object> {
     public static final class Settings {
         public final Map<String, String> properties = new TreeMap<>();
         public final Map<String, String> environment = new TreeMap<>();
-        /** The texts of the files that the machine has from the beginning, by their paths. */
+        /** The contents of the machine's initial files, by path. */
         public final Map<String, String> files = new TreeMap<>();
-        /** The host names of the machine, other than the name of its node. */
+        /** The machine's host names, other than its node name. */
         public final List<String> hosts = new ArrayList<>();
         public final List<String> arguments = new ArrayList<>();
-        /** The program, or null if the process has the scenario's classpath. */
+        /** The program, or null if the process uses the scenario's classpath. */
         public @Nullable Program program;
         /** The version that runs until the node is upgraded, or null if there is only one. */
         public @Nullable Program old;
@@ -108,18 +108,21 @@ public final class ProcessSpec implements NodeSpec<Object> {
         public boolean server;
         /** The code of a client, whose machine counts as a server; null for other processes. */
         public Session.@Nullable Code client;
-        /** The passwords of the key stores that the machine has from the beginning, by their paths. */
+        /** The passwords of the machine's initial key stores, by path. */
         public final Map<String, String> keyStores = new TreeMap<>();
         /** The unresolved address of a server that is a service, or null. */
         public @Nullable InetSocketAddress service;
-        /** Heddle's own code within a ready-made server, or null. */
+        /** Heddle's own code within a built-in server, or null. */
         public @Nullable Companion companion;
 
-        /** The part of a ready-made server that knows when the server is ready, and carries out clients' commands. */
+        /** The part of a built-in server that detects when the server is ready and executes client commands. */
         public interface Companion {
             boolean isReady();
 
-            /** Runs a command in the server's process, and passes on its reply later. An exception is an error. */
+            /**
+             * Runs a command in the server's process, and delivers its reply later. An exception counts as an error
+             * reply.
+             */
             void execute(Object command, Consumer<Object> answer);
         }
     }

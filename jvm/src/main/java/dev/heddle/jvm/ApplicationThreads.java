@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** The threads that the application has started in one process. Unlike {@link Workers}, each has a real thread. */
 final class ApplicationThreads {
-    /** A thread that has waited more often probably waits in a loop. */
+    /** A thread that has waited more often than this is probably waiting in a loop. */
     private static final int FEW_WAITS = 5;
 
     private final SimulatedProcess process;
@@ -41,7 +41,7 @@ final class ApplicationThreads {
         jvm.port.ready(new NamedTask.ThreadStart(thread.owner()), thread::resume);
     }
 
-    /** Hands the current step to a new main thread, which works for its node. */
+    /** Hands the current step to a new main thread, which runs on behalf of its node. */
     void startMain(Runnable code) {
         Thread real = new Thread(null, code, "main", 0, false);
         real.setDaemon(false);
@@ -95,7 +95,7 @@ final class ApplicationThreads {
         started.clear();
     }
 
-    /** Returns the threads that have not ended, in the order of their starts. */
+    /** Returns the threads that have not ended, in the order in which they started. */
     Stream<SimulatedThread> live() {
         return started.stream().filter(thread -> thread.state != State.ENDED);
     }
@@ -118,7 +118,7 @@ final class ApplicationThreads {
         return peakCount;
     }
 
-    /** A thread as something that can leak. All threads of a bounded pool count as one. */
+    /** A thread viewed as a resource that can leak. All threads of a bounded pool count as one. */
     private final class Started implements Census.Item {
         private final SimulatedThread thread;
 

@@ -27,7 +27,7 @@ public final class Carrier {
     final SimulatedJvm home;
     /** The simulation, or null while the thread behaves like any other. */
     SimulatedJvm jvm;
-    /** The simulated thread whose code runs now, or null while the thread observes. */
+    /** The simulated thread whose code is running, or null while the thread is observing. */
     SimulatedThread running;
     /** The simulated thread that occupies this thread, even while it is suspended, or null. */
     SimulatedThread mounted;
@@ -108,12 +108,12 @@ public final class Carrier {
         return initializers > 0;
     }
 
-    /** Returns true if the results of the running code may be kept for later executions. */
+    /** Returns true if the running code's results may be kept for later executions. */
     public boolean outlivesExecution() {
         return initialization != null || initializers > 0 || running != null && running.process.node() == null;
     }
 
-    /** Returns the log of the code that the calling thread runs, or null if it runs no code of a node. */
+    /** Returns the log of the code that the calling thread is running, or null if it is not running a node's code. */
     public static ApplicationLog log() {
         Carrier carrier = current();
         if (carrier != null && (carrier.initializers > 0 || carrier.process().isKilled())) {
@@ -141,7 +141,7 @@ public final class Carrier {
         return (int) Memory.UNSAFE.getLong(thread, ID) & TABLE.length - 1;
     }
 
-    /** Runs code as if the thread were in no simulation. */
+    /** Runs code as if the thread were not in a simulation. */
     <T> T outside(Supplier<T> code) {
         SimulatedJvm inside = jvm;
         SimulatedThread before = running;
@@ -156,8 +156,8 @@ public final class Carrier {
     }
 
     /**
-     * Returns the error that ends the calling code. A node's call is reported as uncontrolled behavior, and the call of
-     * a scenario's function as an error in the scenario.
+     * Returns the error that aborts the calling code. A node's call is reported as uncontrolled behavior, and a call
+     * from a scenario function as an error in the scenario.
      */
     public static Error refusal(String what, String remedy) {
         SimulatedThread thread = SimulatedThread.current();
@@ -167,7 +167,7 @@ public final class Carrier {
         Carrier carrier = current();
         SimulatedThread initializing = carrier != null && carrier.initializers > 0 ? carrier.beforeInitializers : null;
         if (initializing != null && initializing.process.onRefusal != null) {
-            // The class stays broken for all processes, so this execution must not go on either.
+            // The class stays broken for all processes, so this execution must not continue either.
             Error error = initializing.refuse(what, remedy);
             carrier.jvm.port.uncontrolled(new UncontrolledBehavior(error.getMessage(), remedy, error));
             return error;
@@ -192,10 +192,10 @@ public final class Carrier {
     }
 
     /**
-     * Rejects the execution in which this thread defines a class that cannot be rewritten. Also works {@link #outside}
-     * of the simulation, where classes are defined.
+     * Marks the execution as unsupported because this thread is defining a class that cannot be rewritten. Also works
+     * {@link #outside} of the simulation, where classes are defined.
      *
-     * @return bytes that the JVM refuses, so that no later execution finds the class loaded
+     * @return bytes that the JVM rejects, so that no later execution finds the class loaded
      */
     public static byte[] refuseClass(Throwable cause) {
         Carrier carrier = of(Thread.currentThread());

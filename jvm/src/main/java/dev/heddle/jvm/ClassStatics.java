@@ -44,27 +44,27 @@ final class ClassStatics {
     private final Class<?> type;
     /** The static fields, followed by the fields of each constant. */
     private final List<Variable> variables = new ArrayList<>();
-    /** The index of the first variable of each constant. */
+    /** The index of each constant's first variable. */
     private final int[] firstOfConstant;
-    /** The nearest superclass whose static fields belong to a process, or null. */
+    /** The nearest superclass with per-process static fields, or null. */
     private final ClassStatics parent;
-    /** Null if the class itself has no static fields that belong to a process. */
+    /** Null if the class itself has no per-process static fields. */
     private final MethodHandle initializer;
     private final InitializerLock initializerLock;
     /** The cells that all processes share, or null. */
     private volatile Object[] constantCells;
-    /** True if a variable can change, or if a run of the initializer has depended on its process. */
+    /** True if a variable can change, or if an initializer run depended on its process. */
     private volatile boolean differs;
-    /** True if a variable, or an object that it leads to, can change. */
+    /** True if a variable, or an object reachable from it, can change. */
     private volatile boolean mutable;
-    /** The cells that code outside of a simulation sees: those of the initializer that has begun last. */
+    /** The cells that code outside of a simulation sees: those of the most recently started initializer. */
     private volatile Object[] latestCells;
-    /** The number of runs of the initializer that have begun, and whose values may still become constants. */
+    /** The number of initializer runs that have started and whose values may still become constants. */
     private int undecidedRuns;
 
     private ClassStatics(Class<?> type) {
         this.type = type;
-        // Each use of a static field hashes this object, which is slow for as long as its header has no hash.
+        // Each use of a static field hashes this object, which is slow until its header holds a hash.
         IdentityHashes.assign(this, hashCode());
         isOfDatabase = SpecialCase.EMBEDDED_DATABASE.appliesTo(type.getName()) && !Driver.class.isAssignableFrom(type);
         Class<?> superclass = type.getSuperclass();
@@ -127,9 +127,9 @@ final class ClassStatics {
     }
 
     /**
-     * Returns the running process's cell of a field of an enum's constant.
+     * Returns the running process's cell for an enum constant's field.
      *
-     * @param index the position among the fields of the constant
+     * @param index the position among the constant's fields
      */
     Object cell(Enum<?> constant, int index) {
         return use()[firstOfConstant[constant.ordinal()] + index];
@@ -138,7 +138,7 @@ final class ClassStatics {
     /**
      * Returns the index of a field's cell, or -1 if the field is not a variable.
      *
-     * @param constant the constant that has the field, or null for a static field
+     * @param constant the constant that owns the field, or null for a static field
      */
     int indexOf(Field field, Enum<?> constant) {
         int first = constant == null || constants.isEmpty() ? 0 : firstOfConstant[constant.ordinal()];
@@ -177,7 +177,7 @@ final class ClassStatics {
         if (own != null && own.initial == null && own.runner != Thread.currentThread()) {
             awaitInitializer(own, carrier.running);
             if (state.classes.get(this) != own) {
-                // The initializer's node has crashed, so it runs again.
+                // The initializer's node has crashed, so the initializer runs again.
                 return use(state, carrier);
             }
         }
@@ -225,7 +225,7 @@ final class ClassStatics {
     }
 
     /**
-     * Counts a run of the initializer, and returns false if the values are constants by now. If two runs overlap, each
+     * Counts an initializer run, and returns false if the values are already constants. If two runs overlap, each
      * keeps its own values, because its process may already have seen them.
      */
     private synchronized boolean beginUndecidedRun() {
@@ -279,7 +279,7 @@ final class ClassStatics {
     }
 
     /**
-     * Records the values that an initializer has left, and decides if they are constants.
+     * Records the values that an initializer produced, and decides whether they are constants.
      *
      * @param watched false if the initializer ran outside of a simulation, so that its effects are unknown
      */
@@ -317,7 +317,9 @@ final class ClassStatics {
                 && Stream.of(own.initial).anyMatch(value -> value != null && value.getClass() == Object.class);
     }
 
-    /** Overwrites the initial values with those that the scenario's method has assigned, such as a switch for a bug. */
+    /**
+     * Overwrites the initial values with those that the scenario's method assigned, such as a flag that enables a bug.
+     */
     private static void copyAssignments(Initialization defined, Initialization own) {
         for (int i = 0; i < own.cells.length; i++) {
             Object before = defined.initial[i];

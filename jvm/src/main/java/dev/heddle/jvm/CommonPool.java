@@ -31,8 +31,8 @@ final class CommonPool extends ForkJoinPool {
     }
 
     /**
-     * Runs a task in the common pool of the caller's process. That may be another pool, because an application may keep
-     * this pool in a static field that all nodes share.
+     * Runs a task in the common pool of the caller's process. That may be a different pool, because an application may
+     * keep this pool in a static field that all nodes share.
      */
     @Override
     public void execute(Runnable task) {

@@ -14,12 +14,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The detector of threads that wait for each other, and of pools whose threads all wait for work that needs one of
- * them.
+ * A detector for threads that wait for each other, and for pools whose threads all wait for work queued on the same
+ * pool.
  */
 final class DeadlockDetector {
     /**
-     * The simulated time for which a pool has to be stuck before it is reported. The delay is needed because something
+     * The simulated time that a pool must stay stuck before it is reported. The delay is needed because something
      * other than the pool's own work may still wake its threads.
      */
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -30,7 +30,7 @@ final class DeadlockDetector {
         this.jvm = jvm;
     }
 
-    /** Called when a thread has begun to wait. */
+    /** Called when a thread starts waiting. */
     void check(SimulatedThread thread) {
         if (!thread.waitsForever()) {
             return;
@@ -87,7 +87,7 @@ final class DeadlockDetector {
     }
 
     /**
-     * Returns true if a waiting thread joins another thread. Any other wait on a thread's monitor may end by a
+     * Returns true if a waiting thread is joining another thread. Any other wait on a thread's monitor may end by a
      * notification, and a thread that joins itself only keeps its process alive, unless it is a shutdown hook.
      */
     private static boolean joins(SimulatedThread thread) {
@@ -104,8 +104,8 @@ final class DeadlockDetector {
     }
 
     /**
-     * Returns the threads of a pool if all wait forever, and one of them has caused work that waits for a thread of the
-     * same pool. Otherwise returns an empty list.
+     * Returns a pool's threads if they all wait indefinitely and one of them triggered work that is queued on the same
+     * pool. Otherwise returns an empty list.
      */
     private List<SimulatedThread> stuck(Pool pool) {
         List<SimulatedThread> threads = waitingForever(thread -> thread.pool == pool && !thread.replaced);
@@ -172,7 +172,7 @@ final class DeadlockDetector {
         }
 
         /**
-         * Reports the pool, or waits again if a reply may still come. A fault can delay a reply for any time, and
+         * Reports the pool, or waits again if a reply may still come. A fault can delay a reply indefinitely, and
          * so can asynchronous time while anything is pending.
          */
         @Override

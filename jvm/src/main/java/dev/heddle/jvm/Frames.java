@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Queries on the stack of a thread. */
+/** Utilities for inspecting a thread's stack. */
 final class Frames {
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-    /** Classes of the JDK that call the application while they hold a lock that the simulation does not know. */
+    /** JDK classes that call the application while holding a lock that the simulation does not track. */
     private static final List<String> LOCKING = List.of("java.io.", "java.lang.ClassLoader", "java.lang.StringBuffer",
             "java.util.Hashtable", "java.util.Properties", "java.util.Stack", "java.util.Vector", "java.util.logging.");
 
@@ -28,13 +28,16 @@ final class Frames {
 
     private Frames() {}
 
-    /** Returns the innermost place in the application, as {@code " (at Shop.buy(Shop.java:12))"}, or an empty string. */
+    /**
+     * Returns the innermost source location in the application, as {@code " (at Shop.buy(Shop.java:12))"}, or an empty
+     * string.
+     */
     static String caller() {
         List<String> frames = ofApplication(Thread.currentThread());
         return frames.isEmpty() ? "" : " (at " + frames.get(0) + ")";
     }
 
-    /** Returns the frames of the application, the innermost first. They are the same on every JDK. */
+    /** Returns the application's frames, innermost first. They are the same on every JDK. */
     static List<String> ofApplication(Thread thread) {
         return elementsOfApplication(thread)
                 .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
@@ -44,7 +47,7 @@ final class Frames {
                 .toList();
     }
 
-    /** Returns the frames of {@link #ofApplication} as elements of a stack trace. */
+    /** Returns the frames of {@link #ofApplication} as stack trace elements. */
     static Stream<StackTraceElement> elementsOfApplication(Thread thread) {
         return own(thread.getStackTrace());
     }
@@ -68,20 +71,23 @@ final class Frames {
         return new DataRace.Side(thread.owner().name(), action, context, elementsOfApplication(real).toList());
     }
 
-    /** Returns the innermost place of the application in a stack, or else that of a library, or an empty string. */
+    /**
+     * Returns the innermost application source location in a stack trace, falling back to a library location, then to
+     * an empty string.
+     */
     static String origin(Throwable created, Predicate<String> isApplication) {
         return own(created.getStackTrace())
                 .min(Comparator.comparing(frame -> !isApplication.test(frame.getClassName())))
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
     }
 
-    /** Returns true if a thread is within {@link Thread#join}. */
+    /** Returns true if a thread is inside {@link Thread#join}. */
     static boolean isJoining(Thread thread) {
         return Stream.of(thread.getStackTrace()).anyMatch(
                 frame -> frame.getClassName().equals(Thread.class.getName()) && frame.getMethodName().equals("join"));
     }
 
-    /** Returns true if the calling thread has told its fork-join pool that it is going to wait. */
+    /** Returns true if the calling thread has told its fork-join pool that it is about to block. */
     static boolean isManaged() {
         return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames
                 .takeWhile(frame -> !frame.getClassName().equals(Workers.class.getName()))
@@ -113,7 +119,7 @@ final class Frames {
     }
 
     /**
-     * Returns the line of the branch that is being noted, or an empty string if the branch is in a constructor, a getter
+     * Returns the line of the branch being recorded, or an empty string if the branch is in a constructor, a getter
      * or a method such as {@code equals}.
      */
     static String placeOfBranch() {
@@ -126,8 +132,8 @@ final class Frames {
     }
 
     /**
-     * Returns the name by which the application knows a method. The replacements of {@code wait} and {@code notify}
-     * have other names, because the methods of {@code Object} are final.
+     * Returns the name by which the application knows a method. The replacements for {@code wait} and {@code notify}
+     * have different names, because the methods of {@code Object} are final.
      */
     private static String calleeOf(StackTraceElement frame) {
         return frame.getClassName().equals(WaitCalls.class.getName())

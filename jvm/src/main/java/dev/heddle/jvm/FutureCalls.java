@@ -11,9 +11,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * The exceptions that futures catch. They are lost unless the application asks for them. A process that may
- * have asked for any of them counts as handling all, because one read can stand for many futures, as after
- * {@code allOf}.
+ * The exceptions that futures catch. They are lost unless the application retrieves them. A process that may have
+ * retrieved any of them is assumed to handle them all, because one read can cover many futures, as after {@code allOf}.
  */
 public final class FutureCalls {
     private static final String COMPLETABLE = "java.util.concurrent.CompletableFuture";
@@ -31,8 +30,8 @@ public final class FutureCalls {
     private FutureCalls() {}
 
     /**
-     * Returns the first exception that a future has caught before any fault, unless the process may have seen it. On
-     * the machine of a client, only failed assertions count, but at any time.
+     * Returns the first exception that a future caught before any fault, unless the process may have seen it. On
+     * a client machine, only failed assertions count, whenever they occur.
      */
     public static Optional<Throwable> lostIn(SimulatedProcess process) {
         return Optional.ofNullable(process.futures.read ? null : process.futures.first);
@@ -50,7 +49,7 @@ public final class FutureCalls {
         }
     }
 
-    /** Ignores an exception that a future only passes on, and that may have been read already. */
+    /** Ignores an exception that a future only propagates, and that may have been read already. */
     @Intercept.BeforeBody(COMPLETABLE + ".encodeThrowable")
     public static void beforeFuturePassesOn(Throwable thrown, Object source) {}
 
@@ -83,7 +82,7 @@ public final class FutureCalls {
         }
     }
 
-    /** @param result the JDK wraps an exception or null, but no other result */
+    /** @param result wrapped by the JDK only if it is an exception or null */
     @Intercept.BeforeBody({COMPLETABLE + ".reportGet", COMPLETABLE + ".reportJoin"})
     public static void beforeFutureReports(Object result) {
         if (result != null && result.getClass().getName().equals(COMPLETABLE + "$AltResult")) {

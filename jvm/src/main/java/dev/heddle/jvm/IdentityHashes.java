@@ -9,9 +9,9 @@ import java.util.HashSet;
 import java.util.Map;
 
 /**
- * The source of identity hashes that follow from the seed, so that the order of a {@link HashSet} does too.
+ * The source of identity hashes derived from the seed, which make the order of a {@link HashSet} deterministic.
  *
- * <p>HotSpot draws an object's hash when the hash is first needed, and keeps it in the object's header. This class
+ * <p>HotSpot generates an object's hash when the hash is first needed, and keeps it in the object's header. This class
  * writes its own hash into the header just before that happens. All code then sees the same value for the object,
  * whether or not it is intercepted.
  */
@@ -30,9 +30,9 @@ public final class IdentityHashes {
     };
 
     /**
-     * The facts about a class.
+     * Information about a class.
      *
-     * @param name the name without the numbers of a lambda
+     * @param name the name without a lambda's numeric suffix
      * @param byIdentity true if the class does not override {@code hashCode}
      */
     private record Kind(String name, boolean byIdentity) {
@@ -91,8 +91,8 @@ public final class IdentityHashes {
     }
 
     /**
-     * Returns an observer's text of an object, with a constant instead of the hash. Some texts are created only when an
-     * execution is recorded, so creating a string must not use up a hash.
+     * Returns an object's string form for an observer, with a constant instead of the hash. Some strings are created
+     * only when an execution is recorded, so creating one must not use up a hash.
      */
     @Intercept.Body(value = "java.lang.Object.toString", when = "isObserving")
     public static String textWithoutHash(Object object) {
@@ -104,12 +104,12 @@ public final class IdentityHashes {
         return carrier != null && carrier.running == null;
     }
 
-    /** Gives a class a hash that follows from its name, unless it has one. */
+    /** Gives a class a hash derived from its name, unless it already has one. */
     public static void assignByName(Class<?> type) {
         assign(type, Mix64.mix(type.getName().hashCode()));
     }
 
-    /** Gives the unnamed module of a class loader a fixed hash, which the JDK shows in messages about access. */
+    /** Gives a class loader's unnamed module a fixed hash, which the JDK shows in access error messages. */
     public static void assignToModuleOf(ClassLoader loader) {
         assign(loader.getUnnamedModule(), 1);
     }
@@ -170,7 +170,7 @@ public final class IdentityHashes {
                 : state.hashes.next(name, state.seed());
     }
 
-    /** Gives an object a hash, unless it has one. */
+    /** Gives an object a hash, unless it already has one. */
     static void assign(Object object, long bits) {
         long hash = Math.max(1, bits & HASH_BITS);
         for (long header = Memory.UNSAFE.getLong(object, HEADER); lacksHash(header);
@@ -180,7 +180,7 @@ public final class IdentityHashes {
     }
 
     /**
-     * A source of identity hashes. Each class has a counter of its own, so that the hashes of the application's objects
+     * A source of identity hashes. Each class has its own counter, so that the hashes of the application's objects
      * do not depend on the objects that the JDK hashes during its lazy initialization.
      */
     static final class Sequence {

@@ -25,7 +25,7 @@ import java.util.WeakHashMap;
 
 /** The methods that rewritten code calls at instructions other than calls. */
 public final class Instructions {
-    /** The loaders of the classes whose shared initializers have failed. */
+    /** The loaders of classes whose shared initializers failed. */
     private static final Set<ClassLoader> BROKEN_LOADERS = Collections.synchronizedSet(
             Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -45,7 +45,8 @@ public final class Instructions {
         SimulatedThread thread = carrier.running;
         if (thread != null) {
             if (lock instanceof Collection) {
-                // The caller of a synchronized collection sees only a List or a Set, so it has no poll of its own.
+                // The caller of a synchronized collection sees only a List or a Set, so the call site is not marked as
+                // a poll.
                 thread.spinning.spend(Spinning.POLL_NANOS);
             }
             thread.process.jvm.locks.enter(thread, lock);
@@ -56,8 +57,8 @@ public final class Instructions {
     }
 
     /**
-     * Returns the object that is locked in place of another. All processes share classes and the constants of enums, so
-     * each process has stand-ins for their locks.
+     * Returns the object that is locked in place of another. All processes share classes and enum constants, so
+     * each process has substitute locks for them.
      */
     public static Object lockOf(Object object) {
         Carrier carrier = object instanceof Class || object instanceof Enum ? Carrier.current() : null;
@@ -68,29 +69,29 @@ public final class Instructions {
         return type.getModule().isNamed() ? object : carrier.jvm.staticsOf(type, carrier.process()).lockOf(object);
     }
 
-    /** Returns the object that becomes a constant of an enum; see {@code EnumConstants}. */
+    /** Returns the object that becomes an enum constant; see {@code EnumConstants}. */
     public static Object enumConstant(Class<?> type, int index) {
         return ClassStatics.of(type).constants.get(index);
     }
 
-    /** Does the work of the constructor of {@link Enum}. */
+    /** Does the work of the {@link Enum} constructor. */
     public static void nameConstant(Object constant, String name, int ordinal) {
         Memory.UNSAFE.putReference(constant, Memory.offset(Enum.class, "name"), name);
         Memory.UNSAFE.putInt(constant, Memory.offset(Enum.class, "ordinal"), ordinal);
     }
 
-    /** Returns the running process's cell of a static field; see {@link Variable}. */
+    /** Returns the running process's cell for a static field; see {@link Variable}. */
     public static Object staticCell(Class<?> type, int index) {
         return ClassStatics.of(type).use()[index];
     }
 
-    /** Returns the running process's cell of a field of an enum's constant. */
+    /** Returns the running process's cell for an enum constant's field. */
     public static Object constantCell(Enum<?> constant, int index) {
         return ClassStatics.of(constant.getDeclaringClass()).cell(constant, index);
     }
 
     /**
-     * Returns the running process's cell of a field of an interface.
+     * Returns the running process's cell for an interface field.
      *
      * @param type the interface that declares the field, or a type that inherits it
      */
@@ -98,13 +99,13 @@ public final class Instructions {
         return ReflectiveAccess.cell(type.getField(name), null);
     }
 
-    /** Links an access to a field that may be a variable, in a class that an application's own loader has defined. */
+    /** Links an access to a field that may be a variable, in a class defined by an application's custom loader. */
     public static CallSite linkField(MethodHandles.Lookup caller, String name, MethodType type, MethodHandle access)
             throws ReflectiveOperationException {
         return new ConstantCallSite(ReflectiveAccess.divert(access).asType(type));
     }
 
-    /** Called before a class is used whose static fields may belong to a process. */
+    /** Called before any use of a class that may have per-process static fields. */
     public static void useStatics(Class<?> type) {
         ClassStatics.of(type).use();
     }
@@ -135,7 +136,7 @@ public final class Instructions {
         endInitializer();
     }
 
-    /** Returns true if a class of this loader stays unusable, because its initializer has failed. */
+    /** Returns true if a class of this loader is permanently unusable because its initializer failed. */
     public static boolean hasBrokenClass(ClassLoader loader) {
         return BROKEN_LOADERS.contains(loader);
     }
@@ -156,7 +157,7 @@ public final class Instructions {
         }
     }
 
-    /** Called before each further round of a loop. Ends the code of an execution that was aborted. */
+    /** Called before each loop iteration after the first. Terminates the code of an aborted execution. */
     public static void repeat() {
         if (ExecutionThreads.anyIsAborting()) {
             endIfAborted();
@@ -170,7 +171,7 @@ public final class Instructions {
         }
     }
 
-    /** Called before an operation by which a loop may be waiting for another thread. */
+    /** Called before an operation that a loop may use to wait for another thread. */
     public static void poll(int place) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
@@ -196,9 +197,9 @@ public final class Instructions {
     }
 
     /**
-     * Called before a send, a lock or an operation of a concurrent class.
+     * Called before a send, a lock or an operation on a concurrent class.
      *
-     * @param place the source file and the line
+     * @param place the source file and line
      */
     public static void operation(boolean shared, String place) {
         if (SharedAccesses.watching != 0) {
@@ -214,10 +215,10 @@ public final class Instructions {
     }
 
     /**
-     * Called before an access to a field.
+     * Called before a field access.
      *
      * @param object null for a static field
-     * @param flags the sum of {@link Handlers#WRITES} and {@link Handlers#VOLATILE}, as far as they apply
+     * @param flags the sum of {@link Handlers#WRITES} and {@link Handlers#VOLATILE}, as applicable
      */
     public static void access(Object object, String name, int flags, String place) {
         if (SharedAccesses.watching != 0) {
@@ -236,8 +237,8 @@ public final class Instructions {
     }
 
     /**
-     * Called when a file may have become empty. Another thread can see it so, even if the application writes it with
-     * one call such as {@code Files.write}.
+     * Called when a file may have become empty. Another thread can see the empty file, even if the application writes
+     * it with one call such as {@code Files.write}.
      */
     public static void openedForWriting() {
         SimulatedThread thread = SharedAccesses.watching == 0 ? null : SimulatedThread.current();
@@ -247,7 +248,7 @@ public final class Instructions {
         }
     }
 
-    /** Called before an access to an element of an array. */
+    /** Called before an array element access. */
     public static void element(Object array, int index, boolean writes, String place) {
         SimulatedThread thread = SharedAccesses.watching == 0 || array == null ? null : SimulatedThread.current();
         if (thread != null) {
@@ -257,7 +258,7 @@ public final class Instructions {
     }
 
     /**
-     * Called before a method of a collection, or of another object that may be mutable.
+     * Called before a method call on a collection or another object that may be mutable.
      *
      * @param key the first argument if it is an object, or else null
      * @param owner the class that the call names

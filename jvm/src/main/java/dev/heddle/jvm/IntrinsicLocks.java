@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The locks of {@code synchronized}.
+ * The intrinsic locks behind {@code synchronized}.
  *
  * <p>The real locks are still taken. A lock matters only while its holder is suspended: another thread must then wait
- * in simulated time, before it reaches the real lock. So the locks of a thread are looked up when it is suspended, and
+ * in simulated time, before it reaches the real lock. So a thread's locks are looked up when it is suspended, and
  * releasing a lock needs no interception.
  */
 final class IntrinsicLocks {
@@ -52,7 +52,7 @@ final class IntrinsicLocks {
         }
     }
 
-    /** Wakes all threads that wait on an object, or any one of them. */
+    /** Wakes all threads waiting on an object, or an arbitrary one of them. */
     void notifyWaiters(SimulatedJvm jvm, Object lock, boolean all) {
         List<SimulatedThread> waiters = new ArrayList<>();
         for (SimulatedThread thread : jvm.suspended) {
@@ -93,7 +93,7 @@ final class IntrinsicLocks {
         holders.remove(thread);
     }
 
-    /** Called when the code of a thread has ended. */
+    /** Called when a thread's code has finished. */
     void ended(SimulatedThread thread) {
         if (!thread.locked.isEmpty()) {
             thread.locked.clear();

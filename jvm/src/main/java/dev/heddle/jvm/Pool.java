@@ -12,30 +12,30 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 
 /**
- * A pool with a fixed number of threads. Jobs get a thread in the order of their arrival, and the engine chooses among
+ * A pool with a fixed number of threads. Jobs get a thread in arrival order, and the engine chooses among
  * those that have one.
  *
  * <p>This class imitates the JDK's pools instead of using them, because a job that runs on the engine's thread is a
- * hundred times as fast as a job that needs a switch to another thread.
+ * hundred times as fast as one that needs a thread switch.
  */
 public final class Pool implements Executor {
     private final SimulatedProcess process;
     private final Kind kind;
     private final Workers workers;
     private final Deque<Job> waiting = new ArrayDeque<>();
-    /** The number of threads that run a job, are suspended in one, or have been promised to one. */
+    /** The number of threads that are running a job, are suspended in one, or are reserved for one. */
     private int taken;
 
     /**
      * The configuration of a pool.
      *
-     * @param name the prefix of the names of its threads
-     * @param compensates true if the pool adds a thread for each thread that waits by {@link ForkJoinPool#managedBlock}
-     *     or Scala's {@code blocking}, as a fork-join pool does
+     * @param name the thread name prefix
+     * @param compensates true if the pool adds a thread for each thread that blocks through {@link
+     *     ForkJoinPool#managedBlock} or Scala's {@code blocking}, as a fork-join pool does
      */
     public record Kind(String name, int size, boolean compensates) {}
 
-    /** The step of a task that was submitted to a pool. */
+    /** The step that runs a task submitted to a pool. */
     static final class Submitted extends NamedTask {
         Submitted(Endpoint owner, boolean internal) {
             super(owner, Task.FUTURE, internal);
@@ -56,12 +56,12 @@ public final class Pool implements Executor {
         return process;
     }
 
-    /** Returns the jobs that wait for a thread. */
+    /** Returns the jobs that are waiting for a thread. */
     Collection<Job> waiting() {
         return waiting;
     }
 
-    /** Returns true if a new job would get a thread at once. */
+    /** Returns true if a new job would get a thread immediately. */
     public boolean hasFreeThread() {
         return taken < kind.size();
     }
@@ -84,7 +84,7 @@ public final class Pool implements Executor {
         }
     }
 
-    /** Runs code at once, on a {@linkplain #hasFreeThread free thread}. */
+    /** Runs code immediately on a {@linkplain #hasFreeThread free thread}. */
     public void runNow(Endpoint owner, Runnable code) {
         taken++;
         try {
@@ -94,7 +94,7 @@ public final class Pool implements Executor {
         }
     }
 
-    /** Adds a task of the running actor, or else of the node. */
+    /** Adds a task for the running actor, or for the node if no actor is running. */
     @Override
     public void execute(Runnable task) {
         Objects.requireNonNull(task, "task");
@@ -105,7 +105,7 @@ public final class Pool implements Executor {
     }
 
     /**
-     * Adds a task of an actor or a node.
+     * Adds a task for an actor or a node.
      *
      * @param internal true for a library's own task; see {@link Pending#isInternal}
      */
@@ -179,7 +179,7 @@ public final class Pool implements Executor {
         taken++;
     }
 
-    /** Work that waits for a thread of a {@link Pool}: a task, or a mailbox. */
+    /** Work waiting for a {@link Pool} thread: a task or a mailbox. */
     public abstract static class Job {
         /** The pool in which the job waits, or null. */
         Pool pool;
@@ -191,15 +191,15 @@ public final class Pool implements Executor {
         /** Returns the message, timer or task that {@link #run} will handle. */
         protected abstract Pending next();
 
-        /** Does the work, on a thread of the pool. */
+        /** Does the work on a pool thread. */
         protected abstract void run();
 
-        /** Returns true if the job has a thread, and waits only for the engine's choice. */
+        /** Returns true if the job has a thread, and is only waiting to be scheduled by the engine. */
         public final boolean isReady() {
             return offered != null;
         }
 
-        /** Tells the engine if {@link #next} has changed while the job waits. */
+        /** Notifies the engine if {@link #next} has changed while the job waits. */
         protected final void update() {
             if (offered != null) {
                 pool.update(this);

@@ -13,7 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The pools that the JDK keeps for the whole JVM. In a simulation, each process has its own. */
+/** The JDK's JVM-wide pools. In a simulation, each process has its own. */
 public final class PoolCalls {
     private PoolCalls() {}
 
@@ -46,7 +46,7 @@ public final class PoolCalls {
     }
 
     /**
-     * Implements the timeout of a future. The JDK's own implementation differs between versions, and so would the steps
+     * Implements a future's timeout. The JDK's own implementation differs between versions, and so would the steps
      * of an execution.
      */
     @Intercept.Body("java.util.concurrent.CompletableFuture.orTimeout")
@@ -91,7 +91,7 @@ public final class PoolCalls {
         });
     }
 
-    /** Returns the pool of {@link AsynchronousFileChannel}s, except on Windows. */
+    /** Returns the thread pool for {@link AsynchronousFileChannel}s, except on Windows. */
     @Intercept.Read("sun.nio.ch.SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder.defaultExecutor?")
     public static Object fileThreads(Object real) {
         SimulatedThread thread = SimulatedThread.current();
@@ -118,7 +118,7 @@ public final class PoolCalls {
     }
 
     /**
-     * Lets a pool's thread be preempted between two tasks. A task's future is complete before its thread is ready for
+     * Lets a pool thread be preempted between two tasks. A task's future is complete before its thread is ready for
      * the next task, and other threads may notice that gap.
      */
     @Intercept.BeforeBody("java.util.concurrent.ThreadPoolExecutor.getTask")

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 
-/** The real thread beneath a {@link SimulatedThread}. */
+/** The real thread that backs a {@link SimulatedThread}. */
 final class RealThread implements ExecutionThreads.Waiter {
     private static final Memory UNSAFE = Memory.UNSAFE;
     private static final long LOCALS = Memory.offset(Thread.class, "threadLocals");
     private static final long INHERITABLE = Memory.offset(Thread.class, "inheritableThreadLocals");
     private static final long INTERRUPTED = Memory.offset(Thread.class, "interrupted");
     private static final Method START = method(Thread.class, "start0");
-    /** Null if thread groups do not keep their threads, as from Java 19 on. */
+    /** Null if thread groups do not track their threads, as in Java 19 and later. */
     private static final Method START_FAILED = method(ThreadGroup.class, "threadStartFailed", Thread.class);
     private static final Method TERMINATED = method(ThreadGroup.class, "threadTerminated", Thread.class);
     private static final long GROUP = TERMINATED == null ? 0 : Memory.offset(Thread.class, "group");
@@ -34,7 +34,7 @@ final class RealThread implements ExecutionThreads.Waiter {
     private SimulatedThread outerRunning;
     private boolean lenderInterrupted;
     private ClassLoader lenderLoader;
-    /** The locks of {@code java.util.concurrent} that the worker has taken. */
+    /** The {@code java.util.concurrent} locks that the worker has acquired. */
     private final List<Object> owned = new ArrayList<>();
 
     RealThread(SimulatedThread simulated) {
@@ -86,7 +86,7 @@ final class RealThread implements ExecutionThreads.Waiter {
         }
     }
 
-    /** Returns the real thread that holds a lock of {@code java.util.concurrent}, or null. */
+    /** Returns the real thread that holds a {@code java.util.concurrent} lock, or null. */
     static Thread ownerOf(Object blocker) {
         return blocker instanceof AbstractOwnableSynchronizer
                 ? (Thread) UNSAFE.getReference(blocker, OWNER)
@@ -125,12 +125,12 @@ final class RealThread implements ExecutionThreads.Waiter {
         return old;
     }
 
-    /** Returns false if a worker runs within the code of another thread. */
+    /** Returns false if a worker is running nested inside another thread's code. */
     boolean isOutermost() {
         return outerMounted == null;
     }
 
-    /** Returns true if the application has created the thread. */
+    /** Returns true if the application created the thread. */
     boolean isApplicationThread() {
         return !borrowed;
     }
@@ -183,8 +183,8 @@ final class RealThread implements ExecutionThreads.Waiter {
     }
 
     /**
-     * Removes an ending thread from its group. The JDK would do that only while the next thread already runs. If a
-     * suspended thread holds the lock of the group, the JDK's own removal has to wait for that lock.
+     * Removes a terminating thread from its group. The JDK would do that only once the next thread is already running.
+     * If a suspended thread holds the group's lock, the JDK's own removal has to wait for that lock.
      */
     void leaveGroup() {
         ThreadGroup group = TERMINATED == null ? null : thread().getThreadGroup();
@@ -194,12 +194,12 @@ final class RealThread implements ExecutionThreads.Waiter {
         }
     }
 
-    /** Does the part of {@link Thread#start} that creates the thread of the operating system. */
+    /** Does the part of {@link Thread#start} that creates the operating system thread. */
     static void start(Thread thread) {
         invoke(START, thread);
     }
 
-    /** Removes a thread that was never really started from its group, which would keep it forever. */
+    /** Removes a thread that was never actually started from its group, which would keep it forever. */
     static void neverStarts(Thread thread) {
         if (START_FAILED != null) {
             invoke(START_FAILED, thread.getThreadGroup(), thread);

@@ -29,7 +29,7 @@ public final class ReflectiveAccess {
 
     private ReflectiveAccess() {}
 
-    /** Returns the running process's cell of a field, or null if the field is not a variable. */
+    /** Returns the running process's cell for a field, or null if the field is not a variable. */
     static Object cell(Field field, Object receiver) {
         Enum<?> constant = Modifier.isStatic(field.getModifiers()) ? null : (Enum<?>) receiver;
         ClassStatics statics =
@@ -49,7 +49,9 @@ public final class ReflectiveAccess {
                 && !ClassStatics.of(type.isEnum() ? type : type.getSuperclass()).constants.isEmpty();
     }
 
-    /** Returns the object by which a {@link Field} reads and writes, after it has checked the caller's access. */
+    /**
+     * Returns the accessor through which a {@link Field} reads and writes, after it has checked the caller's access.
+     */
     @Intercept.Body(value = {FIELD + "getFieldAccessor", FIELD + "getOverrideFieldAccessor?"}, when = "isVariable")
     public static Object accessor(Field field) {
         return SimulatedJvm.outside(() -> Proxy.newProxyInstance(ReflectiveAccess.class.getClassLoader(),
@@ -57,7 +59,10 @@ public final class ReflectiveAccess {
                 (proxy, method, arguments) -> access(field, method, arguments)));
     }
 
-    /** Runs a method such as {@code getInt} on a cell. {@link Array} has the same methods, and converts alike. */
+    /**
+     * Runs a method such as {@code getInt} on a cell. {@link Array} has the same methods, and applies the same
+     * conversions.
+     */
     private static Object access(Field field, Method method, Object[] arguments) throws Throwable {
         boolean isStatic = Modifier.isStatic(field.getModifiers());
         if (!isStatic && !field.getDeclaringClass().isAssignableFrom(arguments[0].getClass())) {
@@ -85,7 +90,7 @@ public final class ReflectiveAccess {
         return !type.getModule().isNamed();
     }
 
-    /** Hides the methods that rewriting has added, and sorts the others: HotSpot's order differs between runs. */
+    /** Hides the methods added by rewriting, and sorts the others: HotSpot's order differs between runs. */
     @Intercept.Body(value = "jdk.internal.reflect.Reflection.filterMethods", when = "mayBeRewritten")
     public static Method[] withoutGenerated(Class<?> type, Method[] methods) {
         List<Method> original = new ArrayList<>();
@@ -132,7 +137,7 @@ public final class ReflectiveAccess {
         return divert(lookup.unreflectSetter(field));
     }
 
-    /** Returns the generated getter or setter of a variable, or the real handle for another field. */
+    /** Returns the generated getter or setter of a variable, or the real handle for any other field. */
     static MethodHandle divert(MethodHandle real) throws ReflectiveOperationException {
         Field field = MethodHandles.reflectAs(Field.class, real);
         String prefix = real.type().returnType() == void.class ? StaticFields.SETTER : StaticFields.GETTER;
@@ -156,13 +161,13 @@ public final class ReflectiveAccess {
         return divert(lookup.unreflectVarHandle(field), field);
     }
 
-    /** Returns a handle to the running process's cell of a static variable, or the real handle for another field. */
+    /** Returns a handle to the running process's cell for a static variable, or the real handle for any other field. */
     private static VarHandle divert(VarHandle real, Field field) throws ReflectiveOperationException {
         Object cell = staticCell(field);
         if (cell == null) {
             return real;
         }
-        // This method of the JDK became public as a part of MethodHandles in Java 22.
+        // This JDK method became public as part of MethodHandles in Java 22.
         Method insert = Class.forName("java.lang.invoke.VarHandles")
                 .getDeclaredMethod("insertCoordinates", VarHandle.class, int.class, Object[].class);
         insert.setAccessible(true);
@@ -184,7 +189,7 @@ public final class ReflectiveAccess {
                 : (int) unsafe.getClass().getMethod("arrayBaseOffset", Class.class).invoke(unsafe, cell.getClass());
     }
 
-    /** Refuses an atomic access to a field of an enum's constant, which would miss the cell of the process. */
+    /** Blocks atomic access to an enum constant's field, which would bypass the process's cell. */
     @Intercept.BeforeCall(value = {ATOMIC + "IntegerFieldUpdater.newUpdater", ATOMIC + "LongFieldUpdater.newUpdater"},
             by = Intercept.Callers.CODE_UNDER_TEST)
     public static void beforeAtomicAccess(Class<?> owner, String name) {
@@ -207,7 +212,7 @@ public final class ReflectiveAccess {
     }
 
     /**
-     * Refuses the offset of a volatile field of an enum's constant. Allows other fields, because libraries that measure
+     * Blocks offset lookups for an enum constant's volatile fields. Allows other fields, because libraries that measure
      * objects ask for the offsets of all fields.
      */
     @Intercept.BeforeCall(value = "sun.misc.Unsafe.objectFieldOffset", by = Intercept.Callers.CODE_UNDER_TEST)

@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The detector of data races, which also preempts running code at its operations on memory.
+ * The data race detector, which also preempts running code at memory operations.
  *
- * <p>A race needs a witness: one thread stands preempted before its access, while another reaches a conflicting access.
- * Nothing can order the two, so this class need not know how a library synchronizes (Sen, PLDI 2008).
+ * <p>A race needs a witness: one thread is preempted just before its access, while another reaches a conflicting
+ * access. Nothing can order the two, so this class need not know how a library synchronizes (Sen, PLDI 2008).
  */
 final class SharedAccesses {
     /**
@@ -35,13 +35,13 @@ final class SharedAccesses {
 
     private final SimulatedJvm jvm;
     private final Preemptions preemptions;
-    /** The races of this execution. A loop can reach one many times during a preemption. */
+    /** The races found in this execution. A loop can hit the same race many times during a preemption. */
     private final Set<List<Object>> reported = new HashSet<>();
     private boolean concurrent;
     private boolean enabled;
-    /** True if this simulation counts among those that are {@link #watching}. */
+    /** True if this simulation is counted in {@link #watching}. */
     private boolean counted;
-    /** The thread of the last operation if that was on conflicting memory, or else null. */
+    /** The thread that performed the last operation if it was a conflicting access; otherwise null. */
     private SimulatedThread lastInConflict;
 
     SharedAccesses(SimulatedJvm jvm) {
@@ -67,7 +67,7 @@ final class SharedAccesses {
         update();
     }
 
-    /** Switches the checks on if a preemption can happen or has not ended, and off otherwise. */
+    /** Enables the checks while a preemption is possible or in progress, and disables them otherwise. */
     void update() {
         enabled = concurrent && (preemptions.arePossible() || jvm.isPreempted());
         if (counted != (enabled || jvm.port.log().notes().areWanted())) {
@@ -105,7 +105,7 @@ final class SharedAccesses {
         }
     }
 
-    /** Tells explanations of a call, if its receiver is a concurrent collection. */
+    /** Records a call for explanations if its receiver is a concurrent collection. */
     void noteConcurrentCall(SimulatedThread thread, Object receiver, String method, Object key, String place) {
         if (isNoted(thread) && isConcurrent(receiver) && !(receiver instanceof Iterator)) {
             SimulatedJvm.runOutside(() -> notes.access(new Access.OfCall(receiver, receiver, method, key),
@@ -113,7 +113,10 @@ final class SharedAccesses {
         }
     }
 
-    /** Called after a thread has created an object. That is a write, so the first use by another thread stands out. */
+    /**
+     * Called after a thread has created an object. Creation counts as a write, so the first use by another thread
+     * stands out.
+     */
     void created(SimulatedThread thread, Object object, String place) {
         Object target = unsafe.behind(object);
         if (target != null) {
@@ -128,7 +131,7 @@ final class SharedAccesses {
         return object != null && object.getClass().getName().startsWith("java.util.concurrent.");
     }
 
-    /** Called before another operation at which a thread can be preempted. */
+    /** Called before any other operation at which a thread can be preempted. */
     void operation(SimulatedThread thread, boolean shared, String place) {
         if (isWatched(thread)) {
             reach(thread, shared ? Sharing.SHARED : Sharing.NONE, null, place);
@@ -194,7 +197,7 @@ final class SharedAccesses {
                 access instanceof Access.OfField field ? field.shortName() : origin.orElse(""));
     }
 
-    /** Returns false if the lock of a synchronized wrapper keeps two accesses apart. */
+    /** Returns false if a synchronized wrapper's lock makes two accesses mutually exclusive. */
     private boolean areUnlocked(Access one, Access other) {
         List<Object> locks = Stream.of(unsafe.lockOf(one), unsafe.lockOf(other)).filter(Objects::nonNull).toList();
         return locks.size() < 2

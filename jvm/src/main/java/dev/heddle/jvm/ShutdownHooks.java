@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 
-/** The code that runs when a process ends in an orderly way; see {@link Runtime#addShutdownHook}. */
+/** The code that runs when a process shuts down gracefully; see {@link Runtime#addShutdownHook}. */
 public final class ShutdownHooks {
     private final List<Thread> hooks = new ArrayList<>();
     private final Deque<File> toDelete = new ArrayDeque<>();
@@ -30,7 +30,7 @@ public final class ShutdownHooks {
         return hooks.removeIf(known -> known == hook);
     }
 
-    /** Deletes a file after the hooks have ended; see {@link File#deleteOnExit}. */
+    /** Deletes a file after the hooks have finished; see {@link File#deleteOnExit}. */
     public void deleteAfterwards(File file) {
         toDelete.push(file);
     }
@@ -46,7 +46,7 @@ public final class ShutdownHooks {
         return hooks.isEmpty() && toDelete.isEmpty();
     }
 
-    /** Starts all hooks at once, and waits for their end. Must be called by a thread of the process. */
+    /** Starts all hooks concurrently and waits for them to finish. Must be called by one of the process's threads. */
     public void run() {
         begun = true;
         for (Thread hook : hooks) {
@@ -60,8 +60,8 @@ public final class ShutdownHooks {
 
     /**
      * Blocks a caller of {@link System#exit} until its process ends, as a JVM does. The caller joins the hooks first,
-     * so that a hook which waits for it is reported as a deadlock. Returns at once if there are no hooks, or if the
-     * caller is a worker, because an actor system could not terminate around a blocked actor.
+     * so that a hook which waits for it is reported as a deadlock. Returns immediately if there are no hooks, or if the
+     * caller is a worker, because an actor system could not terminate while an actor is blocked.
      */
     public void blockExiting(SimulatedThread caller) {
         if (!hooks.isEmpty() && caller.isApplicationThread()) {
@@ -81,7 +81,7 @@ public final class ShutdownHooks {
                 try {
                     hook.join();
                 } catch (InterruptedException ignored) {
-                    // The JVM also goes on waiting.
+                    // The JVM also keeps waiting.
                 }
             }
         }

@@ -37,13 +37,13 @@ public final class SimulatedJvm {
     final IntrinsicLocks locks = new IntrinsicLocks();
     final DeadlockDetector deadlocks = new DeadlockDetector(this);
     final SharedAccesses accesses;
-    /** The threads that wait or are preempted, in the order in which they were suspended. */
+    /** The threads that are waiting or preempted, in the order in which they were suspended. */
     final List<SimulatedThread> suspended = new ArrayList<>();
     /** The process whose clock and static fields the scenario's functions see. */
     SimulatedProcess observed;
-    /** The number of threads that are preempted now. */
+    /** The number of currently preempted threads. */
     int preempted;
-    /** The distance of all wall clocks from the engine's clock. */
+    /** The offset of all wall clocks from the engine's clock. */
     long dateOffsetNanos;
 
     private boolean sharesDatabase;
@@ -54,7 +54,7 @@ public final class SimulatedJvm {
     private final SimulatedProcess[] latest;
     private final SimulatedProcess background;
 
-    /** The machines of the nodes, followed by that of the background process. */
+    /** The nodes' machines, followed by the background process's machine. */
     private final List<SimulatedMachine> machines = new ArrayList<>();
     private final TcpNetwork tcp;
     private final Deque<Runnable> backlog = new ArrayDeque<>();
@@ -62,7 +62,7 @@ public final class SimulatedJvm {
     /**
      * Creates the JVM of a world.
      *
-     * @param loader the class loader of all processes that have none of their own
+     * @param loader the default class loader for processes
      * @param statics the static state until {@link #reset} is called
      */
     public SimulatedJvm(World world, ClassLoader loader, StaticState statics) {
@@ -87,25 +87,25 @@ public final class SimulatedJvm {
 
     private Note.Site siteOfNote() {
         Endpoint owner = SimulatedThread.currentOwner();
-        // Most steps of a cluster are Akka's own, and walking their stacks would take seconds.
+        // Most steps in a cluster are internal to Akka, and walking their stacks would take seconds.
         boolean inApplication = owner != null && !owner.isInBlackBox()
                 && (world.cluster().ranApplication() || accesses.notes.hasAny());
         return inApplication ? Frames.site(SimulatedProcess.current()::isApplication) : Note.Site.NONE;
     }
 
-    /** Runs the code that defines a scenario. It sees the clock at the beginning of an execution. */
+    /** Runs the code that defines a scenario. It sees the clock as it is at the start of an execution. */
     public static <T> T define(StaticState statics, ClassLoader loader, Supplier<T> code) {
         World none = new World(new WorldOptions(List.of("setup"), NetworkKind.FIFO, Timing.SIMULATED, Duration.ZERO));
         return new SimulatedJvm(none, loader, statics).observe(code);
     }
 
-    /** Runs code, such as a class loader's, as if the calling thread were in no simulation. */
+    /** Runs code, such as a class loader's, as if the calling thread were outside any simulation. */
     public static <T> T outside(Supplier<T> code) {
         Carrier carrier = JdkRewriter.isInstalled() ? Carrier.current() : null;
         return carrier == null ? code.get() : carrier.outside(code);
     }
 
-    /** Refuses a call if the calling thread is in a simulation. */
+    /** Blocks a call if the calling thread is in a simulation. */
     public static void requireOutside(String what, String remedy) {
         if (JdkRewriter.isInstalled() && Carrier.current() != null) {
             throw Carrier.refusal(what, remedy);
@@ -120,18 +120,18 @@ public final class SimulatedJvm {
         });
     }
 
-    /** Runs code of the application, such as {@code toString}, in a way that does not change the execution. */
+    /** Runs application code, such as {@code toString}, without affecting the execution. */
     public static <T> T withoutEffect(Supplier<T> code) {
         Carrier carrier = Carrier.current();
         return carrier == null ? code.get() : carrier.jvm.observe(code);
     }
 
-    /** Returns the classes of this package whose initializers look up fields of the JDK. */
+    /** Returns the classes in this package whose initializers look up JDK fields. */
     public static List<Class<?>> usersOfJdkFields() {
         return List.of(Carrier.class, RealThread.class);
     }
 
-    /** Sets the time that the wall clocks show when an execution begins, unless the world's options have one. */
+    /** Sets the wall-clock time at which an execution starts, unless the world's options specify one. */
     public void beginAt(StartDate preferred) {
         dateOffsetNanos =
                 ChronoUnit.NANOS.between(Instant.EPOCH, world.beginsAt(preferred).instant()) - World.EPOCH_NANOS;
@@ -146,7 +146,7 @@ public final class SimulatedJvm {
         return port;
     }
 
-    /** Returns the machine of a node, or that of the background process for null. */
+    /** Returns a node's machine, or the background process's machine if the node is null. */
     SimulatedMachine machine(Node node) {
         return machines.get(node == null ? machines.size() - 1 : node.index());
     }
@@ -157,7 +157,7 @@ public final class SimulatedJvm {
 
     /**
      * Lets all processes share the static fields of the {@link SpecialCase#EMBEDDED_DATABASE}. The fields survive
-     * crashes, and are new in each execution. A JDBC driver is left out, because it registers with each process.
+     * crashes, and are reset for each execution. A JDBC driver is excluded, because it registers with each process.
      */
     public void shareDatabase() {
         sharesDatabase = true;
@@ -196,7 +196,10 @@ public final class SimulatedJvm {
         });
     }
 
-    /** Ends the run with an error after the current step. Unlike with {@link #fail}, no waiting code can catch it. */
+    /**
+     * Ends the run with an error after the current step. Waiting code cannot catch this error, unlike one passed to
+     * {@link #fail}.
+     */
     public void failAfterStep(HookError error) {
         world.threads().fail(error);
     }
@@ -255,7 +258,7 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Runs code of an observer with the files of a node.
+     * Runs observer code against a node's files.
      *
      * @throws IllegalArgumentException if there is no such node
      */
@@ -276,7 +279,7 @@ public final class SimulatedJvm {
         }
     }
 
-    /** Returns true while a job of a {@link Pool}, or a shutdown hook, waits without a timeout. */
+    /** Returns true while a {@link Pool} job or a shutdown hook is waiting without a timeout. */
     public boolean isStuck() {
         return suspended.stream().filter(SimulatedThread::waitsForever).anyMatch(
                 thread -> thread.pool != null || thread.process.shutdownHooks().contains(thread.carrier.thread));
@@ -291,7 +294,7 @@ public final class SimulatedJvm {
         return races;
     }
 
-    /** Releases the objects of the application that only the search for races still refers to. */
+    /** Releases the application objects that only the race detector still references. */
     public void forgetAccesses() {
         accesses.nearMisses.clear();
         runOutside(accesses.notes::clear);
@@ -302,10 +305,10 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Makes a choice that a JVM leaves open. The result is 0 in the default schedule of tests, and in half of all other
-     * executions, because that is the choice that a real JVM usually makes.
+     * Makes a choice that a JVM leaves unspecified. The result is 0 in a test's default schedule, and in half of all
+     * other executions, because that is the choice that a real JVM usually makes.
      *
-     * @param occasion a number that differs between the choices of an execution
+     * @param occasion a number that distinguishes the choices within an execution
      */
     int choose(int choices, long occasion) {
         long seed = world.seed();
@@ -318,7 +321,7 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Runs the engine's loop as an observer, and then checks that no class of the JDK has escaped control.
+     * Runs the engine's loop as an observer, and then checks that no JDK class has escaped control.
      *
      * @throws IllegalStateException if a class could not be rewritten, so that the execution has no valid result
      */
@@ -330,7 +333,7 @@ public final class SimulatedJvm {
         }
     }
 
-    /** Ends all threads of a node that is down. Their {@code catch} and {@code finally} blocks do not run. */
+    /** Terminates all threads of a node that is down. Their {@code catch} and {@code finally} blocks do not run. */
     public void abandon(Node node) {
         abandon(process -> process.node() == node);
         machine(node).crashed();
@@ -349,8 +352,8 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Returns a suspended thread that is to end and can end now, or null. A thread in {@code wait} cannot end while
-     * another thread holds its lock.
+     * Returns a suspended thread that should terminate and can do so now, or null. A thread in {@code wait} cannot
+     * terminate while another thread holds its lock.
      */
     private SimulatedThread nextToEnd(Predicate<SimulatedProcess> dead) {
         for (int i = 0; i < suspended.size(); i++) {
@@ -363,7 +366,7 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Forgets the last execution, whose nodes have all been abandoned.
+     * Clears the state of the previous execution, whose nodes have all been abandoned.
      *
      * @param statics the static state of the {@link #background} process from now on
      */
@@ -378,7 +381,7 @@ public final class SimulatedJvm {
         observed = background;
     }
 
-    /** Returns the process of a node's latest start. */
+    /** Returns a node's most recently started process. */
     public SimulatedProcess process(Node node) {
         return latest[node.index()];
     }

@@ -14,12 +14,12 @@ import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** The computer of one node in one execution. It outlives the node's processes. */
+/** The machine that hosts one node in one execution. It outlives the node's processes. */
 public final class SimulatedMachine {
-    /** The number of processors that each machine has. */
+    /** The number of processors per machine. */
     public static final int PROCESSORS = 4;
 
-    /** The age that the application's own files have when an execution begins. */
+    /** The age of the application's own files at the start of an execution. */
     private static final long INSTALLED_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final SimulatedJvm jvm;
@@ -38,7 +38,7 @@ public final class SimulatedMachine {
         return node == null ? 0 : Mix64.mix(jvm.world.seed(), node.index());
     }
 
-    /** Returns the time of the wall clock, in nanoseconds since 1970-01-01T00:00:00Z. */
+    /** Returns the wall-clock time, in nanoseconds since 1970-01-01T00:00:00Z. */
     public long wallNanos() {
         return jvm.dateOffsetNanos + (node == null ? jvm.port.nowNanos() : node.wallNanos(jvm.port.nowNanos()));
     }
@@ -66,7 +66,7 @@ public final class SimulatedMachine {
         }
     }
 
-    /** Forgets the last execution. */
+    /** Clears the state of the previous execution. */
     void reset() {
         if (files != null) {
             files.discard();
@@ -85,7 +85,7 @@ public final class SimulatedMachine {
         }
 
         /**
-         * Returns the region of existing tests: the fixed one, unless this JVM's flags or {@code TZ} ask for another.
+         * Returns the region for existing tests: the fixed one, unless this JVM's flags or {@code TZ} specify another.
          */
         public static Region ofBuild() {
             return SimulatedJvm.outside(() -> {
@@ -98,7 +98,7 @@ public final class SimulatedMachine {
             });
         }
 
-        /** Returns the system properties that name this region. */
+        /** Returns the system properties that specify this region. */
         public Map<String, String> properties() {
             return new TreeMap<>(Map.of("user.language", locale.getLanguage(), "user.country", locale.getCountry(),
                     "user.timezone", zone.getID()));

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 
 /**
  * The threads of one incarnation of a node, of a {@linkplain #startContainer container}, or of the
- * {@linkplain SimulatedJvm#background background}.
+ * {@linkplain SimulatedJvm#background background} process.
  */
 public final class SimulatedProcess {
     /** The simulated time within which a missing peer has to appear; see {@link #expectPeer}. */
@@ -45,7 +45,7 @@ public final class SimulatedProcess {
     private Map<String, String> environment;
     private final Deque<Map<String, String>> stubbedEnvironments = new ArrayDeque<>();
     Thread.UncaughtExceptionHandler defaultHandler;
-    /** The stream that the application has made its standard error, or null. */
+    /** The stream that the application has set as its standard error, or null. */
     PrintStream errorStream;
     final FutureCalls.Failures futures = new FutureCalls.Failures();
     private ExitHandler onExit;
@@ -60,7 +60,7 @@ public final class SimulatedProcess {
     private final Map<Object, Object> singletons = new HashMap<>();
     private Object attachment;
 
-    /** The name and the files of a container, or null. */
+    /** The container's name and files, or null. */
     private String containerName;
     private SimulatedMachine containerMachine;
     private boolean ended;
@@ -68,7 +68,7 @@ public final class SimulatedProcess {
     private final long startNanos;
     private long ticks;
 
-    /** The reaction to a request of the application to end its JVM. */
+    /** A handler for the application's requests to exit its JVM. */
     public interface ExitHandler {
         /** @param orderly true for {@link System#exit}, false for {@link Runtime#halt}, which runs no shutdown hooks */
         void exits(int status, boolean orderly);
@@ -100,8 +100,8 @@ public final class SimulatedProcess {
     }
 
     /**
-     * Starts another process on this node, with files of its own. It is treated as a server: it is neither preempted
-     * nor checked for leaks. It ends with the node, or by {@link #kill}.
+     * Starts another process on this node, with its own files. It is treated as a server: it is neither preempted
+     * nor checked for leaks. It ends with the node, or through {@link #kill}.
      *
      * @param name a name that is unique on the node
      */
@@ -132,19 +132,19 @@ public final class SimulatedProcess {
         return ended && isContainer();
     }
 
-    /** Ends a container at once. Must be called by the engine, and not by a simulated thread. */
+    /** Kills a container immediately. Must be called by the engine, not by a simulated thread. */
     public void kill() {
         ended = true;
         jvm.abandon(process -> process == this);
         onKill.forEach(Runnable::run);
     }
 
-    /** Adds an action to {@link #kill}, for something that otherwise only the crash of the node would end. */
+    /** Adds an action to {@link #kill}, to clean up what would otherwise last until the node crashes. */
     public void onKill(Runnable action) {
         onKill.add(action);
     }
 
-    /** Returns the endpoint of the work that belongs to no actor and to no thread other than the main thread. */
+    /** Returns the endpoint for work that belongs to no actor and to no thread other than the main thread. */
     public Endpoint endpoint() {
         return isContainer() ? endpoint("main") : node.endpoint();
     }
@@ -164,7 +164,7 @@ public final class SimulatedProcess {
         return !ended && (node == null || node.up() && node.incarnation() == incarnation);
     }
 
-    /** Returns true if a thread that the application has started still runs, and keeps a JVM from ending. */
+    /** Returns true if an application thread is still running and would keep a JVM from exiting. */
     public boolean hasThreads() {
         return threads.live().anyMatch(threads::outlastsMain);
     }
@@ -190,17 +190,17 @@ public final class SimulatedProcess {
         environment = Collections.unmodifiableMap(all);
     }
 
-    /** Returns the loader that the process has as its system class loader. By default, it is the scenario's. */
+    /** Returns the process's system class loader. By default, it is the scenario's. */
     public ClassLoader loader() {
         return loader;
     }
 
-    /** Gives the process a classpath of its own, before any of its code runs. */
+    /** Gives the process its own classpath before any of its code runs. */
     public void loadsFrom(ClassLoader own) {
         loader = own;
     }
 
-    /** Returns true if a class, which is named with dots, belongs to the application or to its scenario. */
+    /** Returns true if a class, given its dotted name, belongs to the application or to its scenario. */
     public boolean isApplication(String className) {
         return loader instanceof RewriterOwner own && own.scope(className) == Scope.APPLICATION;
     }
@@ -223,7 +223,9 @@ public final class SimulatedProcess {
         return Collections.unmodifiableMap(variables);
     }
 
-    /** Returns the modifiable stack of the maps by which tests replace the environment. A null value is unset. */
+    /**
+     * Returns the modifiable stack of maps that tests use to replace the environment. A null value unsets the variable.
+     */
     public Deque<Map<String, String>> stubbedEnvironments() {
         return stubbedEnvironments;
     }
@@ -238,9 +240,9 @@ public final class SimulatedProcess {
     }
 
     /**
-     * Records something that the running code has created, and that may leak.
+     * Records a resource that the running code created and may leak.
      *
-     * @param kind the word for such things, such as {@code threads}
+     * @param kind the name of this kind of resource, such as {@code threads}
      */
     public void track(String kind, Census.Item item) {
         if (node != null && !node.isServer() && !isContainer()) {
@@ -250,13 +252,13 @@ public final class SimulatedProcess {
         }
     }
 
-    /** Passes a request to end the JVM to the {@linkplain #onExit handler}. Returns false if there is none. */
+    /** Passes a request to exit the JVM to the {@linkplain #onExit handler}. Returns false if there is none. */
     public boolean exits(int status, boolean orderly) {
         if (onExit != null) {
             try {
                 onExit.exits(status, orderly);
             } catch (HookError failedStart) {
-                // The application could catch this error, and go on after its exit.
+                // The application could catch this error and keep running after exiting.
                 jvm.world.threads().fail(failedStart);
             }
         }
@@ -264,20 +266,20 @@ public final class SimulatedProcess {
     }
 
     /**
-     * Returns true if other processes may still appear. Returns false for the process of a test, which is recognized by
-     * its {@linkplain #onRefusal handler of refusals}.
+     * Returns true if other processes may still appear. Returns false for a test process, which is recognized by
+     * its {@linkplain #onRefusal blocked-call handler}.
      */
     public boolean hasPeers() {
         return environment != null && onRefusal == null;
     }
 
     /**
-     * Called when the running code has tried to reach a peer that the simulation does not have, such as a real
-     * database. A node that is still starting may turn out to be that peer, so a process that {@link #runsAlone} is
-     * {@linkplain Carrier#deny denied} only after some time, and only if no fault has happened.
+     * Called when the running code has tried to reach a peer that is not in the simulation, such as a real
+     * database. A node that is still starting may turn out to be that peer, so the attempt of a process that {@link
+     * #runsAlone} is {@linkplain Carrier#deny blocked} only after some time, and only if no fault has happened.
      *
      * @param action the attempt, such as "connected to db:5432"
-     * @param appeared returns true if the peer exists by now
+     * @param appeared returns true if the peer now exists
      */
     public void expectPeer(String action, BooleanSupplier appeared) {
         String remedy = "add the peer to the scenario, as a process or a service, such as Postgres.at(url)"
@@ -298,7 +300,7 @@ public final class SimulatedProcess {
         }
     }
 
-    /** Denies the attempts to reach {@linkplain #expectPeer peers} that are still missing, without waiting longer. */
+    /** Blocks attempts to reach {@linkplain #expectPeer peers} that are still missing, without waiting any longer. */
     public void denyMissingPeers() {
         peerChecks.values().forEach(peer -> peer.denial.run());
     }
@@ -312,27 +314,27 @@ public final class SimulatedProcess {
     private record PeerCheck(BooleanSupplier appeared, Runnable denial) {}
 
     /**
-     * Makes {@link System#exit} pass its status to a handler and end the calling code. Without a handler, the call is
-     * refused.
+     * Makes {@link System#exit} pass its status to a handler and terminate the calling code. Without a handler, the
+     * call is blocked.
      */
     public void onExit(ExitHandler handler) {
         onExit = handler;
     }
 
-    /** Sets the code that runs each time a thread of the application has ended, unless that thread is a daemon. */
+    /** Sets the code that runs each time a non-daemon application thread terminates. */
     public void onThreadEnd(Runnable listener) {
         onThreadEnd = listener;
     }
 
     /**
-     * Passes everything that cannot be controlled to a handler, and lets the process go on: the refused call throws an
-     * ordinary error. Without a handler, a refusal ends the execution.
+     * Passes all uncontrolled behavior to a handler, and lets the process continue: the blocked call throws an
+     * ordinary error. Without a handler, a blocked call ends the execution.
      */
     public void onRefusal(Consumer<UncontrolledBehavior> handler) {
         onRefusal = handler;
     }
 
-    /** Reports each call that has been {@linkplain Carrier#deny denied}. */
+    /** Reports each call that has been {@linkplain Carrier#deny blocked}. */
     public void onDenial(Consumer<UncontrolledBehavior> listener) {
         onDenial = listener;
     }
@@ -348,10 +350,10 @@ public final class SimulatedProcess {
     }
 
     /**
-     * Runs code on the calling thread, as a thread of this process. The code may wait. Reports an exception to the
+     * Runs code on the calling thread, as a thread of this process. The code may wait. Reports any exception to the
      * engine.
      *
-     * @param owner the actor that the code works for; null only in the background process
+     * @param owner the actor on whose behalf the code runs; null only in the background process
      */
     public void run(Endpoint owner, Runnable code) {
         restartDraws();
@@ -359,21 +361,21 @@ public final class SimulatedProcess {
     }
 
     /**
-     * Runs the main method on a thread of its own, which other threads can join. Reports an exception to the engine,
+     * Runs the main method on its own thread, which other threads can join. Reports any exception to the engine,
      * even if the application has a handler. Must be the last action of a step.
      */
     public void startMain(Runnable code) {
         threads.startMain(code);
     }
 
-    /** Runs code like {@link #run}, but returns its result and passes on its exceptions. */
+    /** Runs code like {@link #run}, but returns its result and propagates its exceptions. */
     public <T> T call(Endpoint owner, Supplier<T> code) {
         restartDraws();
         return workers.call(owner, code);
     }
 
     /**
-     * Restarts the random numbers of the background process. The results of background work outlive the execution, so
+     * Resets the background process's random generator. The results of background work outlive the execution, so
      * they must not depend on the work that ran before.
      */
     private void restartDraws() {
@@ -398,7 +400,7 @@ public final class SimulatedProcess {
         return singleton(CommonPool.class, () -> new CommonPool(this));
     }
 
-    /** Returns the process's only object for a key, and creates it on first use. */
+    /** Returns the process's singleton for a key, and creates it on first use. */
     @SuppressWarnings("unchecked")
     public <T> T singleton(Object key, Supplier<T> factory) {
         T known = (T) singletons.get(key);
@@ -409,7 +411,7 @@ public final class SimulatedProcess {
         return known;
     }
 
-    /** Returns the simulated time since the start of the process, or 0 for the background process. */
+    /** Returns the simulated time since the process started, or 0 for the background process. */
     public long uptimeNanos() {
         return node == null ? 0 : jvm.port.nowNanos() - startNanos;
     }
@@ -419,7 +421,7 @@ public final class SimulatedProcess {
         ticks++;
     }
 
-    /** Returns the time of {@link System#nanoTime}. */
+    /** Returns the value of {@link System#nanoTime}. */
     public long monotonicNanos() {
         return node == null ? jvm.port.nowNanos() : node.monotonicNanos(jvm.port.nowNanos()) + ticks;
     }

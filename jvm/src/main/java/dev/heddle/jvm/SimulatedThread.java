@@ -20,19 +20,19 @@ import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
 
 /**
- * A thread of a simulated process: a thread that the application has started, or one of the {@link Workers} of a pool.
+ * A thread of a simulated process: a thread started by the application, or one of a pool's {@link Workers}.
  *
- * <p>Every kind of waiting ends in {@link #await}: the thread is suspended until another thread {@linkplain #wake
+ * <p>Every kind of wait goes through {@link #await}: the thread is suspended until another thread {@linkplain #wake
  * wakes} it or its timer fires, and the engine has chosen it.
  */
 public final class SimulatedThread {
     static final long FOREVER = Long.MAX_VALUE;
-    /** The timer slack of Linux. A loop of shorter waits would take many steps in which almost no time passes. */
+    /** Linux's timer slack. A loop of shorter waits would take many steps in which almost no time passes. */
     private static final long SHORTEST_WAIT_NANOS = 50_000;
-    /** A wait of more than 70 years counts as endless, because its deadline could overflow. */
+    /** A wait of more than 70 years counts as infinite, because its deadline could overflow. */
     private static final long LONGEST_WAIT_NANOS = FOREVER / 4;
 
-    /** The state of a thread, including the reason why it waits. */
+    /** The state of a thread, including why it is waiting. */
     enum State {
         NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, WAITING, BLOCKED, ENDED
     }
@@ -45,22 +45,22 @@ public final class SimulatedThread {
     Carrier carrier;
     /** The pool of a worker, or null. */
     Pool pool;
-    /** The JDK's pool that a thread of the application works for, or null. */
+    /** The JDK pool that an application thread belongs to, or null. */
     ThreadPoolExecutor executor;
     /** True if the thread's current task has submitted another task to {@link #executor}. */
     boolean feedsExecutor;
     State state = State.NEW;
     /** The object that the thread is parked on, or null. */
     Object blocker;
-    /** The object whose intrinsic lock the thread needs to go on, or null. */
+    /** The object whose intrinsic lock the thread needs in order to continue, or null. */
     Object lock;
-    /** True within a call of {@code wait} on {@link #lock}. */
+    /** True during a call to {@code wait} on {@link #lock}. */
     boolean inWait;
-    /** True if the last call of {@code wait} ended by a notification. */
+    /** True if the last call to {@code wait} was ended by a notification. */
     boolean notified;
     /** The message, timer or task that the thread was handling when it was last suspended. */
     Pending handled;
-    /** The number of nested calls of {@link #withoutPreemption}. */
+    /** The number of nested calls to {@link #withoutPreemption}. */
     int atomic;
     /** The access before which the thread is preempted, or null. */
     Access nextAccess;
@@ -69,9 +69,9 @@ public final class SimulatedThread {
     int suspensions;
     /** The suspension for which the {@link DeadlockDetector} has armed a timer. */
     int watchedAt;
-    /** True if the pool has added another thread for as long as this thread waits. */
+    /** True if the pool has added a compensating thread while this thread waits. */
     boolean replaced;
-    /** True if the thread has been unparked, so that its next call of {@code park} returns at once. */
+    /** True if the thread has been unparked, so that its next call to {@code park} returns immediately. */
     boolean permit;
     /** The interrupt status while the thread is suspended. */
     boolean interrupted;
@@ -107,7 +107,7 @@ public final class SimulatedThread {
         return process;
     }
 
-    /** Returns the actor or thread that the running code works for, or null in the background process. */
+    /** Returns the actor or thread on whose behalf the code is running, or null in the background process. */
     public Endpoint owner() {
         return owner;
     }
@@ -142,14 +142,14 @@ public final class SimulatedThread {
         real.giveBack();
     }
 
-    /** Returns true for a thread of the application, and false for a worker. */
+    /** Returns true for an application thread, and false for a worker. */
     boolean isApplicationThread() {
         return real.isApplicationThread();
     }
 
     // ---- failures and races ----
 
-    /** Reports an exception that has ended the thread's code. */
+    /** Reports an exception that terminated the thread's code. */
     void uncaught(Throwable thrown) {
         Port port = process.jvm.port;
         Endpoint culprit = owner != null ? owner : port.running();
@@ -171,7 +171,7 @@ public final class SimulatedThread {
      * Reports that the running code has done something that cannot be controlled.
      *
      * @param what the action, such as "opened a socket"
-     * @return the error to throw, so that the code ends
+     * @return the error to throw to terminate the code
      */
     public Error refuse(String what, String remedy) {
         return refuse(what, remedy, false);
@@ -198,9 +198,9 @@ public final class SimulatedThread {
     }
 
     /**
-     * Reports that the running code uses an object that belongs to another thread, such as the context of an actor.
+     * Reports that the running code uses an object that belongs to another thread, such as an actor's context.
      *
-     * @param subject the object in words
+     * @param subject a description of the object
      */
     public void reportForeignUse(String subject, String action) {
         SimulatedJvm.runOutside(() -> {
@@ -212,7 +212,10 @@ public final class SimulatedThread {
         });
     }
 
-    /** Begins code that is not preempted, and whose accesses do not count as races. Returns the action that ends it. */
+    /**
+     * Starts a section that is not preempted, and whose accesses do not count as races. Returns the action that ends
+     * it.
+     */
     public Runnable withoutPreemption() {
         atomic++;
         return () -> atomic--;
@@ -221,10 +224,10 @@ public final class SimulatedThread {
     // ---- waiting ----
 
     /**
-     * Suspends the calling thread, which is this thread, until it is woken or the time is over. May return early if it
+     * Suspends this thread, which must be the caller, until it is woken or times out. May return early if it
      * is {@link State#PARKED}.
      *
-     * @param nanos the longest wait in simulated time, or {@link #FOREVER}
+     * @param nanos the timeout in simulated time, or {@link #FOREVER}
      */
     void await(State why, long nanos) {
         SimulatedJvm jvm = process.jvm;
@@ -249,17 +252,17 @@ public final class SimulatedThread {
         suspend();
     }
 
-    /** Records that the thread reads a clock, which it may do to wait. */
+    /** Records that the thread reads a clock, which it may do in order to busy-wait. */
     public void readsClock() {
         spinning.spend(Spinning.CLOCK_NANOS);
     }
 
-    /** Returns true if the thread waits without a timeout. */
+    /** Returns true if the thread is waiting without a timeout. */
     boolean waitsForever() {
         return timeout == null && (state == State.PARKED || state == State.WAITING || state == State.BLOCKED);
     }
 
-    /** Lets a waiting thread go on, as soon as the engine chooses it. */
+    /** Lets a waiting thread resume as soon as the engine chooses it. */
     void wake() {
         if (timeout != null) {
             process.jvm.port.cancel(timeout);
@@ -269,13 +272,13 @@ public final class SimulatedThread {
         process.jvm.port.ready(new NamedTask(owner, Deviations.RESUME, false), this::resume);
     }
 
-    /** Called when the timer of a wait fires. */
+    /** Called when a wait times out. */
     void timedOut() {
         timeout = null;
         resume();
     }
 
-    /** Suspends the calling thread, which is this thread, and lets the engine choose what runs next. */
+    /** Suspends this thread, which must be the caller, and lets the engine choose what runs next. */
     public void yieldTurn() {
         if (process.node() != null) {
             requireAlive();
@@ -285,7 +288,7 @@ public final class SimulatedThread {
         }
     }
 
-    /** Suspends the calling thread, which is this thread, for a moment. */
+    /** Briefly suspends this thread, which must be the caller. */
     void preempt(String place) {
         process.jvm.runDeferred();
         state = State.PREEMPTED;
@@ -330,7 +333,7 @@ public final class SimulatedThread {
     void resume() {
         SimulatedJvm jvm = process.jvm;
         if (process.isKilled()) {
-            // Unlike the crash of a node, the end of a container leaves its timers and tasks pending.
+            // Unlike a node crash, killing a container leaves its timers and tasks pending.
             return;
         } else if (lock != null && jvm.locks.holder(lock) != null) {
             state = State.BLOCKED;
@@ -346,7 +349,7 @@ public final class SimulatedThread {
     }
 
     /**
-     * Resumes a suspended thread of a node that is down, so that its stack unwinds. Returns when its code has ended.
+     * Resumes a suspended thread of a node that is down, so that its stack unwinds. Returns when its code has finished.
      */
     void abandon() {
         leaveSuspension();

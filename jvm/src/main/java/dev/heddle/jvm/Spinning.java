@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The detector of busy waiting. It charges a thread simulated time for the rounds of a loop, so that a loop which waits
+ * The busy-wait detector. It charges a thread simulated time for loop iterations, so that a loop which waits
  * for the clock or for another thread ends by itself. The charges are at most ten times what the operations take on a
  * real machine, apart from the first pauses of {@link #giveWay}.
  */
 final class Spinning {
-    /** The cost of an operation by which a loop may be looking for a change, and that of reading a clock. */
+    /** The cost of an operation that may be polling for a change, and the cost of reading a clock. */
     static final int POLL_NANOS = 50;
     static final int CLOCK_NANOS = 200;
     /** The costs of {@link Thread#onSpinWait} and of {@link Thread#yield}. */
@@ -21,33 +21,33 @@ final class Spinning {
     /** The cost of {@link Thread#start}. */
     private static final int START_NANOS = 1_000;
 
-    /** The charge at which a thread first pauses, and the pause of a thread that gives way. */
+    /** The charge at which a thread first pauses, and the pause of a thread that yields. */
     private static final long FIRST_PAUSE_NANOS = 500_000;
     private static final long GIVE_WAY_NANOS = 100_000;
 
     /** The shortest pause of threads that hand work to each other. */
     private static final long HANDOFF_NANOS = 1_000;
-    /** Such a pause grows by its length divided by this number whenever no work has arrived during it. */
+    /** A handoff pause grows by its length divided by this number whenever no work arrives during it. */
     private static final int HANDOFF_GROWTH = 16;
-    /** The number of places above which a loop works rather than waits. */
+    /** The number of source locations above which a loop counts as working rather than waiting. */
     private static final int LONGEST_WAITING_LOOP = 10;
-    /** The number of places after a pause within which a loop reacts to a change. */
+    /** The number of source locations after a pause within which a loop reacts to a change. */
     private static final int REACTION = 32;
     /** A pause lasts the time waited so far divided by this number, so a long wait needs few steps. */
     private static final int PRECISION = 100;
     private static final long LONGEST_PAUSE_NANOS = 100_000_000;
 
     /**
-     * The simulated time that the loop of a handler or task may take, as a multiple of its limit of CPU time. A thread of
-     * the application may poll forever.
+     * The simulated time that a loop in a handler or task may take, as a multiple of its CPU time limit. An application
+     * thread may poll forever.
      */
     private static final int LIMIT_FACTOR = 6;
-    /** A thread is in a loop if this many samples in a row show stacks that it has had before. */
+    /** A thread is in a loop if this many samples in a row show stacks that were seen before. */
     private static final int REPEATS_IN_LOOP = 12;
 
     /** The number of samples after which any work counts as a loop, such as a recursive search with a deadline. */
     private static final int MAX_SAMPLES = 2_000;
-    /** The number of selects without a result and without a wait, after which a thread counts as waiting. */
+    /** The number of empty non-blocking selects after which a thread counts as waiting. */
     private static final int MAX_EMPTY_SELECTS = 10;
 
     private final SimulatedThread thread;
@@ -70,8 +70,8 @@ final class Spinning {
     /** The length of the pauses while the thread takes turns with another, or else 0. */
     private long handoffNanos;
     /**
-     * The places that the thread has passed before its last pause, just after that pause, and much later. Each is a set
-     * of bits.
+     * The source locations that the thread passed before its last pause, just after that pause, and much later. Each is
+     * a bit set.
      */
     private long placesBefore;
     private long placesAfter;
@@ -80,7 +80,7 @@ final class Spinning {
     private int emptySelects;
     private boolean pausing;
 
-    /** The thread's number of suspensions after its last pause. */
+    /** The thread's suspension count after its last pause. */
     private int suspensions;
 
     Spinning(SimulatedThread thread) {
@@ -107,7 +107,7 @@ final class Spinning {
         return pausing;
     }
 
-    /** Records that the thread passes a source location of a loop. Only the lowest six bits of its number count. */
+    /** Records that the thread passes a source location in a loop. Only the lowest six bits of its number count. */
     void pass(int place) {
         if (2 * owedNanos >= lastPauseNanos) {
             placesLater |= 1L << place;
@@ -129,7 +129,7 @@ final class Spinning {
 
     /**
      * Charges a thread that calls {@code yield} or {@code onSpinWait}. Its first {@link #PRECISION} calls all pause, so
-     * that other threads run at once.
+     * that other threads run immediately.
      */
     void giveWay(int nanos) {
         if (!canPause()) {
@@ -142,21 +142,21 @@ final class Spinning {
         }
     }
 
-    /** Charges the thread for starting another. It holds a lock of the JDK now, so it pauses at its next poll. */
+    /** Charges the thread for starting another. It holds a JDK lock at this point, so it pauses at its next poll. */
     void countThreadStart() {
         if (canPause()) {
             owedNanos += START_NANOS;
         }
     }
 
-    /** Charges a thread that has found no socket ready, and does not block. Such a loop waits for another thread. */
+    /** Charges a thread whose non-blocking select found no ready socket. Such a loop waits for another thread. */
     void countEmptySelect() {
         if (canPause() && ++emptySelects > MAX_EMPTY_SELECTS) {
             giveWay(YIELD_NANOS);
         }
     }
 
-    /** Shortens the pauses of threads that take turns, because each handoff lasts a pause. */
+    /** Shortens the pauses of threads that take turns, because each handoff takes one full pause. */
     private void adaptToHandoffs() {
         if (hasTakenTurn()) {
             waitedNanos = 0;
@@ -171,8 +171,8 @@ final class Spinning {
     }
 
     /**
-     * Returns true if the thread has left its loop just after its pause and waits in a loop again, while another thread
-     * spins too.
+     * Returns true if the thread left its loop just after its pause and is waiting in a loop again, while another
+     * thread is also spinning.
      */
     private boolean hasTakenTurn() {
         return placesLater != 0 && Long.bitCount(placesLater) <= LONGEST_WAITING_LOOP
@@ -190,8 +190,8 @@ final class Spinning {
     }
 
     /**
-     * Samples the stack, and returns true if the thread has stopped reaching new places. Other long work, such as the
-     * start of Spring, must not pause, because its number of polls depends on what the JDK has cached.
+     * Samples the stack, and returns true if the thread has stopped reaching new locations. Other long work, such as
+     * Spring's startup, must not pause, because its poll count depends on what the JDK has cached.
      */
     private boolean isInLoop() {
         if (samples == MAX_SAMPLES) {

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * The state that all threads of a JVM share: static fields, system properties, and the counters behind identity hashes
- * and the names of threads.
+ * and thread names.
  */
 public final class StaticState {
     /** The state after the scenario was defined, or null for that state itself. */
@@ -51,16 +51,16 @@ public final class StaticState {
         this(Region.FIXED);
     }
 
-    /** Creates a state from which JVMs of a region start. */
+    /** Creates the initial state for JVMs with the given locale and time zone. */
     public StaticState(Region region) {
         this(null, () -> 0, false, region);
     }
 
     /**
-     * Returns the state of a new JVM. It has the system properties of this state, and the values that were assigned to
-     * static fields after their classes were initialized.
+     * Returns the state of a new JVM. It inherits the system properties of this state, and the values that were
+     * assigned to static fields after their classes were initialized.
      *
-     * @param seed returns a seed for everything that differs between two starts of a JVM
+     * @param seed returns a seed for everything that differs between JVM launches
      * @param byAllNodes true if the nodes of an execution share the JVM
      */
     public StaticState restarted(LongSupplier seed, boolean byAllNodes) {
@@ -80,27 +80,27 @@ public final class StaticState {
         return Mix64.mix(seed(), ++observedDraws);
     }
 
-    /** Returns the next number of a counter, from 0. */
+    /** Returns the next value of a counter, starting from 0. */
     public int next(String counter) {
         return counters.merge(counter, 1, Integer::sum) - 1;
     }
 
-    /** Undoes the last call of {@link #next}. */
+    /** Undoes the last call to {@link #next}. */
     void giveBack(String counter) {
         counters.merge(counter, -1, Integer::sum);
     }
 
-    /** Returns the id of a thread or worker. Ids are given out in the order in which the application asks for them. */
+    /** Returns the id of a thread or worker. Ids are assigned in the order in which the application asks for them. */
     long threadId(Object thread) {
         return threadIds.computeIfAbsent(thread, unknown -> threadIds.size() + 2L);
     }
 
-    /** Returns the stand-in for the lock of an object that all processes share. */
+    /** Returns the substitute lock for an object that all processes share. */
     Object lockOf(Object shared) {
         return locks.computeIfAbsent(shared, unknown -> new Object());
     }
 
-    /** Returns the replacement of a static field of the JDK, and creates it on first use. */
+    /** Returns the replacement for a static JDK field, and creates it on first use. */
     public Object value(String name, Supplier<?> initial) {
         Object known = values.get(name);
         if (known == null) {
@@ -124,7 +124,7 @@ public final class StaticState {
         return properties;
     }
 
-    /** Replaces the system properties. Null stands for those with which the JVM has started. */
+    /** Replaces the system properties. Null restores those that the JVM started with. */
     public void replace(Properties others) {
         properties = others;
     }
@@ -142,11 +142,11 @@ public final class StaticState {
     /** The static fields of one class in one {@link StaticState}, and the progress of their initializer. */
     static final class Initialization {
         final StaticState state;
-        /** The threads that wait until another thread has run the initializer. */
+        /** The threads waiting for another thread to run the initializer. */
         final List<SimulatedThread> waiting = new ArrayList<>();
         /** The cell of each {@link Variable}. */
         final Object[] cells;
-        /** The values that the initializer has left, or null until it has ended. */
+        /** The values that the initializer produced, or null until it finishes. */
         Object[] initial;
         /** The real thread that runs the initializer, or null. */
         Thread runner;
@@ -165,7 +165,7 @@ public final class StaticState {
             nameHash = type.getName().hashCode();
         }
 
-        /** Returns 64 random bits that do not depend on the moment at which the class is first used. */
+        /** Returns 64 random bits that do not depend on when the class is first used. */
         long draw() {
             dependsOnProcess = true;
             return Mix64.mix(state.seed() + nameHash, ++draws);

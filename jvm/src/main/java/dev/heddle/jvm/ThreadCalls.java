@@ -8,9 +8,9 @@ import dev.heddle.jvm.rewriting.RewriterOwner;
 import java.util.Objects;
 import java.util.concurrent.ForkJoinWorkerThread;
 
-/** The life of a thread: start, interrupt and end, and the properties that other threads can see. */
+/** The thread lifecycle: start, interruption and termination, and the properties that other threads can see. */
 public final class ThreadCalls {
-    /** The flag of this name in {@link Thread}. */
+    /** The flag of the same name in {@link Thread}. */
     private static final int NO_INHERIT_THREAD_LOCALS = 1 << 2;
 
     private ThreadCalls() {}
@@ -25,7 +25,7 @@ public final class ThreadCalls {
         } else if (carrier.running == null && carrier.initialization == null) {
             throw Carrier.refusal("started a thread", "start it in a node, which has its own threads");
         } else if (carrier.running == null) {
-            // Each process that uses the class initializes it again, and starts a thread of its own.
+            // Each process that uses the class initializes it again, and starts its own thread.
             carrier.dependsOnProcess();
             RealThread.neverStarts(thread);
         } else if (carrier.running.process.node() == null) {
@@ -40,8 +40,8 @@ public final class ThreadCalls {
     }
 
     /**
-     * Returns true for a thread of the JDK or of the engine, and for those of an observer's parallel stream. The thread
-     * of the JDK's HTTP client belongs to its node.
+     * Returns true for JDK and engine threads, and for those of an observer's parallel stream. The JDK HTTP client's
+     * thread belongs to its node.
      */
     private static boolean isService(Thread thread) {
         return thread.getClass().getName().matches("jdk\\.internal\\.(?!net\\.).*") || SimulatedThread.current() == null
@@ -56,12 +56,15 @@ public final class ThreadCalls {
         }
     }
 
-    /** Returns true if the calling thread runs a simulated thread, and false if it observes or is in no simulation. */
+    /**
+     * Returns true if the calling thread runs a simulated thread, and false if it is an observer or outside any
+     * simulation.
+     */
     public static boolean runsNode() {
         return SimulatedThread.current() != null;
     }
 
-    /** Passes an exception to the application's handler. If there is none, reports a failure of the node. */
+    /** Passes an exception to the application's handler. If there is none, reports a node failure. */
     @Intercept.Body(value = "java.lang.Thread.dispatchUncaughtException", when = "runsNode")
     public static void uncaught(Thread thread, Throwable thrown) {
         SimulatedThread own = SimulatedThread.current();
@@ -82,7 +85,7 @@ public final class ThreadCalls {
         } catch (HookError error) {
             own.process.jvm.world.threads().fail(error);
         } catch (ProcessEnded crash) {
-            // The node has crashed in the handler.
+            // The node crashed in the handler.
         }
     }
 
@@ -109,7 +112,10 @@ public final class ThreadCalls {
         return Carrier.current().process().defaultHandler;
     }
 
-    /** Returns true if the calling thread runs a node's code, and the given thread is another, started thread. */
+    /**
+     * Returns true if the calling thread runs a node's code, and the given thread is a different thread that has been
+     * started.
+     */
     public static boolean isOther(Thread thread) {
         return thread != Thread.currentThread() && runsNode() && thread.getState() != Thread.State.NEW;
     }
@@ -140,7 +146,7 @@ public final class ThreadCalls {
     }
 
     /**
-     * Returns false for a worker, which stands for the main thread or the thread of a pool. The threads that a worker
+     * Returns false for a worker, which represents the main thread or a pool thread. The threads that a worker
      * creates inherit this value, so they are not daemons either.
      */
     @Intercept.Call("java.lang.Thread.isDaemon")
@@ -167,7 +173,7 @@ public final class ThreadCalls {
         };
     }
 
-    /** Returns the name of a thread. A worker has the name that the thread of a real pool would have. */
+    /** Returns the name of a thread. A worker has the name that a real pool thread would have. */
     @Intercept.Call(value = "java.lang.Thread.getName", by = Intercept.Callers.CODE_UNDER_TEST)
     public static String name(Thread target) {
         SimulatedThread thread = SimulatedThread.on(target);

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The lists and counts of threads. They show the live threads of the calling process. */
+/** Thread listings and counts. They cover the live threads of the calling process. */
 public final class ThreadListCalls {
     private static final String BEAN = "sun.management.ThreadImpl.";
 
-    /** The value by which the JDK's management says that it has no figure. */
+    /** The value that the JDK's management API returns when a metric is unavailable. */
     private static final long UNKNOWN = -1;
 
     private ThreadListCalls() {}
@@ -28,7 +28,7 @@ public final class ThreadListCalls {
     }
 
     /**
-     * Returns the busy workers by their names, followed by the application's threads in the order of their starts. An
+     * Returns the busy workers sorted by name, followed by the application's threads in start order. An
      * idle worker has no {@link Thread}. An observer sees only itself.
      */
     private static List<Thread> live() {
@@ -40,7 +40,7 @@ public final class ThreadListCalls {
         Stream<SimulatedThread> workers = Stream.concat(Stream.of(caller), process.jvm.suspended.stream())
                 .filter(thread -> thread.process == process && !thread.isApplicationThread())
                 .sorted(Comparator.comparing(thread -> thread.name));
-        // A worker may run within the code of another thread. Only the innermost one occupies their real thread.
+        // A worker may run nested inside another thread's code. Only the innermost one occupies the real thread.
         return Stream.concat(workers, process.threads.live())
                 .filter(thread -> thread.state != SimulatedThread.State.ENDED && thread.carrier.mounted == thread)
                 .map(thread -> thread.carrier.thread).toList();
@@ -98,7 +98,10 @@ public final class ThreadListCalls {
         return (int) live().stream().filter(ThreadCalls::isDaemon).count();
     }
 
-    /** Returns the peak of the application's threads and the main thread, or the present count if that is larger. */
+    /**
+     * Returns the peak number of application threads, including the main thread, or the current count if that is
+     * larger.
+     */
     @Intercept.Body(BEAN + "getPeakThreadCount?")
     public static int peakCount() {
         return Math.max(count(), process().threads.peakCount() + 1);

@@ -16,9 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** The operations on which all waiting rests: park, wait, sleep and yield. */
+/** The primitives behind all waiting: park, wait, sleep and yield. */
 public final class WaitCalls {
-    /** The real time for which a thread waits for a lock of the JDK that a thread outside of its simulation holds. */
+    /** The real time that a thread waits for a JDK lock held by a thread outside its simulation. */
     private static final long FOREIGN_NANOS = 50_000;
     private static final Supplier<Map<Thread, StackTraceElement[]>> ALL_STACKS = Thread::getAllStackTraces;
 
@@ -69,8 +69,8 @@ public final class WaitCalls {
     }
 
     /**
-     * Returns true if a simulation has a suspended lookup in a bin of a map, which does not record its readers. This
-     * method has no lambda, because linking one writes to a map of the JDK, which may be the map in question.
+     * Returns true if a simulation has a suspended lookup in a map bin, which does not record its readers. This
+     * method has no lambda, because linking one writes to a JDK map, which may be the map in question.
      */
     private static boolean hasReaderOfMap(SimulatedJvm jvm, Class<?> bin) {
         for (var stack : SimulatedJvm.outside(ALL_STACKS).entrySet()) {
@@ -175,7 +175,9 @@ public final class WaitCalls {
         return Thread.holdsLock(heldLock(object));
     }
 
-    /** Returns the {@linkplain Instructions#lockOf stand-in} of an object, unless the object itself is locked. */
+    /**
+     * Returns the {@linkplain Instructions#lockOf substitute lock} for an object, unless the object itself is locked.
+     */
     private static Object heldLock(Object object) {
         Object standIn = Instructions.lockOf(object);
         return standIn == object || Thread.holdsLock(object) ? object : standIn;
@@ -198,7 +200,7 @@ public final class WaitCalls {
         sleep(millis, 0);
     }
 
-    /** Sleeps in simulated time. Returns at once if the caller is an observer. */
+    /** Sleeps in simulated time. Returns immediately if the caller is an observer. */
     @Intercept.Call("java.lang.Thread.sleep")
     public static void sleep(long millis, int nanos) throws InterruptedException {
         Carrier carrier = Carrier.current();
@@ -224,7 +226,7 @@ public final class WaitCalls {
 
     /**
      * Lets other threads run. The JDK's own calls are not intercepted, because its spin loops differ between versions,
-     * and end in a call of {@code park} anyway.
+     * and end in a call to {@code park} anyway.
      */
     @Intercept.Call(value = "java.lang.Thread.yield", by = Intercept.Callers.CODE_UNDER_TEST)
     public static void yieldProcessor() {

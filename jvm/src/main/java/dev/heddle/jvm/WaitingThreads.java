@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** The simulated threads that wait for a socket or a selector. */
+/** The simulated threads waiting on a socket or a selector. */
 public final class WaitingThreads implements WaitQueue {
 
     private final List<SimulatedThread> threads = new ArrayList<>();

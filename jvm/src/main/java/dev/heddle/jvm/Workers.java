@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * and keeps it only while it is suspended.
  */
 final class Workers {
-    /** The number of threads among which the work of a pool moves, even if one would be enough. */
+    /** The number of threads across which a pool rotates its work, even if one would be enough. */
     private static final int ROTATING = 3;
 
     private final SimulatedProcess process;
@@ -27,7 +27,7 @@ final class Workers {
         this.pool = pool;
     }
 
-    /** Runs code on a worker, and reports an exception to the engine. */
+    /** Runs code on a worker, and reports any exception to the engine. */
     void run(Endpoint owner, Runnable code) {
         Carrier carrier = Carrier.current();
         if (carrier == null || carrier.jvm != process.jvm) {

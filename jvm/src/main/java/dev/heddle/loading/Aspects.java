@@ -20,7 +20,7 @@ record Aspects(List<String> names, List<Path> locations, JoinPoints joinPoints) 
      * Finds the common aspects, and those for an actor library.
      *
      * @param library null for none
-     * @throws LoadingException if the parent loader lacks some
+     * @throws LoadingException if any are missing from the parent loader
      */
     static Aspects of(Library library, ClassLoader parent) {
         List<String> names = new ArrayList<>();

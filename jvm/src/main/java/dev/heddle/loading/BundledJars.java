@@ -28,7 +28,7 @@ public final class BundledJars {
 
     private BundledJars() {}
 
-    /** Returns true if this build of Heddle has nested jars. The artifacts for Maven have none. */
+    /** Returns true if this build of Heddle has nested jars. The Maven artifacts have none. */
     public static boolean exist() {
         return location() != null;
     }
@@ -38,7 +38,7 @@ public final class BundledJars {
     }
 
     /**
-     * Returns the jars of the given directories as files, sorted by name. Returns none if there are no nested jars.
+     * Returns the jars in the given directories as files, sorted by name. Returns none if there are no nested jars.
      *
      * @throws LoadingException if the jars cannot be written
      */
@@ -47,7 +47,7 @@ public final class BundledJars {
         return outer == null ? List.of() : unpack(outer, CacheDirectory.ofUser(), directories);
     }
 
-    /** Returns a jar that is a resource of Heddle as a file. */
+    /** Returns a jar from Heddle's resources as a file. */
     static Path file(String resource) {
         Path outer = Resources.location(BundledJars.class.getClassLoader(), resource);
         return Files.isDirectory(outer)
@@ -56,8 +56,8 @@ public final class BundledJars {
     }
 
     /**
-     * Returns the jars with Akka or Pekko that are nested in the jars of a classpath, as files. An application like
-     * Flink unpacks such a jar itself, for a class loader of its own.
+     * Returns the Akka or Pekko jars that are nested in the jars of a classpath, as files. An application like
+     * Flink unpacks such a jar itself, for its own class loader.
      */
     static List<Path> libraryNestedIn(ClassPath classPath) {
         return classPath.entries().stream().filter(ClassPathEntry.Jar.class::isInstance)
@@ -107,7 +107,7 @@ public final class BundledJars {
         return copy(zip, entry, file);
     }
 
-    /** Copies an entry unless the file is complete already. Several processes may do so at once. */
+    /** Copies an entry unless the file is already complete. Several processes may do so concurrently. */
     private static Path copy(ZipFile zip, ZipEntry entry, Path file) throws IOException {
         if (!Files.exists(file) || Files.size(file) != entry.getSize()) {
             try (InputStream in = zip.getInputStream(entry)) {

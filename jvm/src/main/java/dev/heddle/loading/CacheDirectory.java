@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * code in it, so the methods that return a file throw a {@link LoadingException} if another user could have written it.
  */
 public final class CacheDirectory {
-    /** The environment variable that names a directory to use instead of the platform's, or is {@code off}. */
+    /** The environment variable that names a directory to use instead of the platform default, or is {@code off}. */
     static final String VARIABLE = "HEDDLE_CACHE";
 
     private static final String ARCHIVE = ".classes";
@@ -32,7 +32,7 @@ public final class CacheDirectory {
 
     private CacheDirectory() {}
 
-    /** Returns the directory of this user, or null if there is none. */
+    /** Returns the current user's cache directory, or null if there is none. */
     static Path ofUser() {
         try {
             return find(System.getenv(), System.getProperty("os.name"), System.getProperty("user.home"));
@@ -58,22 +58,24 @@ public final class CacheDirectory {
         return caches.isAbsolute() ? caches.resolve("heddle") : null;
     }
 
-    /** Returns the file of an archive, or null if the directory is null or cannot be used. */
+    /** Returns the cache file for an archive, or null if the directory is null or cannot be used. */
     static Path archive(Path directory, String key) {
         return file(directory, key + ARCHIVE);
     }
 
-    /** Returns the file of a bundled jar, or null if the directory is null or cannot be used. */
+    /** Returns the cache file for a bundled jar, or null if the directory is null or cannot be used. */
     static Path jar(Path directory, String key) {
         return file(directory, key + JAR);
     }
 
-    /** Returns the file of a compiled library in this user's directory, or null if there is no usable directory. */
+    /**
+     * Returns the cache file for a compiled library in this user's directory, or null if there is no usable directory.
+     */
     public static Path library(String key) {
         return file(ofUser(), key + ".so");
     }
 
-    /** Returns the file of a resolved classpath, or null if the directory is null or cannot be used. */
+    /** Returns the cache file for a resolved classpath, or null if the directory is null or cannot be used. */
     static Path classPath(Path directory, String key) {
         return file(directory, key + ".classpath");
     }
@@ -116,7 +118,7 @@ public final class CacheDirectory {
         }
     }
 
-    /** Compares owners of files, because a user in a container may have no name. */
+    /** Compares file owners, because a user in a container may have no name. */
     private static boolean isThisUserOrRoot(UserPrincipal owner) throws IOException {
         Path process = Path.of("/proc/self");
         return owner.getName().equals("root") || owner.equals(

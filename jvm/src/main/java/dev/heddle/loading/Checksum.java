@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 
 /**
  * A 64-bit checksum: CRC-32 and CRC-32C, which processors compute as fast as they read memory. It detects changes, but
- * does not protect from forgery.
+ * does not protect against tampering.
  */
 final class Checksum {
 
@@ -56,7 +56,7 @@ final class Checksum {
         second.update(bytes, 0, length);
     }
 
-    /** Adds a number. Each other part is followed by its length, so that the checksum depends on where parts end. */
+    /** Adds a number. All other parts are followed by their length, so that the checksum depends on where parts end. */
     Checksum add(long number) {
         for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
             first.update((int) (number >> shift));

@@ -18,12 +18,12 @@ import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
- * The woven classes of one jar or directory, kept in one file between runs. A class may have several versions, which were
- * woven on different classpaths.
+ * The woven classes of one jar or directory, kept in one file between runs. A class may have several versions, which
+ * were woven on different classpaths.
  *
- * <p>Each class is appended as soon as it is known, by a single write with a checksum. So several processes can use the
- * file at once without a lock, and a process may end at any moment. A file with damaged, repeated or outdated records
- * is replaced by a clean copy. If the file cannot be used, the archive is held in memory only.
+ * <p>Each class is appended as soon as it is known, in a single write with a checksum. So several processes can use the
+ * file concurrently without a lock, and a process may end at any moment. A file with damaged, duplicate or outdated
+ * records is replaced by a clean copy. If the file cannot be used, the archive is held in memory only.
  */
 final class ClassArchive {
 
@@ -34,14 +34,14 @@ final class ClassArchive {
     private static final int HEADER = 2 * Integer.BYTES;
 
     private final Path file;
-    /** The contents of the records of each class, oldest first. They are decoded when they are needed. */
+    /** The record contents for each class, oldest first. They are decoded on demand. */
     private final Map<String, List<ByteBuffer>> versions = new ConcurrentHashMap<>();
 
     private ClassArchive(Path file) {
         this.file = file;
     }
 
-    /** Returns the classes of a file, or an archive in memory if the file is null. */
+    /** Returns the archive stored in a file, or an in-memory archive if the file is null. */
     static ClassArchive open(Path file) {
         ClassArchive archive = new ClassArchive(file);
         if (file != null && Files.exists(file)) {
@@ -94,7 +94,7 @@ final class ClassArchive {
         WholeFile.write(file, clean.toByteArray());
     }
 
-    /** Returns the newest usable version of a class by its name with dots, or null. */
+    /** Returns the newest usable version of a class by its dotted name, or null. */
     WovenClass find(String name, Predicate<WovenClass> isUsable) {
         List<ByteBuffer> contents = versions.getOrDefault(name, List.of());
         for (int index = contents.size() - 1; index >= 0; index--) {

@@ -17,13 +17,15 @@ final class ClassFile {
 
     private ClassFile() {}
 
-    /** Returns the Java version that a class was compiled for, or 0 if the bytes are not those of a class. */
+    /** Returns the Java version that a class was compiled for, or 0 if the bytes are not a class file. */
     static int javaVersion(byte[] bytes) {
         ByteBuffer header = ByteBuffer.wrap(bytes);
         return bytes.length < HEADER || header.getInt() != MAGIC ? 0 : (header.getInt() & 0xFFFF) - 44;
     }
 
-    /** Returns the direct interfaces of a class, with slashes. Returns none for an interface, or for invalid bytes. */
+    /**
+     * Returns the internal names of a class's direct interfaces. Returns none for an interface, or for invalid bytes.
+     */
     static List<String> interfaces(byte[] bytes) {
         return read(bytes, List.of(),
                 reader -> Modifier.isInterface(reader.getAccess()) ? List.of() : List.of(reader.getInterfaces()));

@@ -102,7 +102,7 @@ final class ClassPath implements AutoCloseable {
         }
     }
 
-    /** Returns the first entry that has the resource, or null. */
+    /** Returns the first entry that contains the resource, or null. */
     ClassPathEntry find(String resource) {
         requireOpen(resource);
         for (ClassPathEntry entry : entries) {
@@ -126,7 +126,7 @@ final class ClassPath implements AutoCloseable {
         return entries;
     }
 
-    /** Returns the names of all classes, with dots. */
+    /** Returns the dotted names of all classes. */
     Stream<String> classNames() {
         return entries.stream().flatMap(ClassPathEntry::classes).map(ClassPath::className);
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** One directory or jar of a classpath. */
+/** One directory or jar on a classpath. */
 sealed interface ClassPathEntry extends AutoCloseable {
 
     static ClassPathEntry open(Path path) {
@@ -91,7 +91,7 @@ sealed interface ClassPathEntry extends AutoCloseable {
             if (isClass(resource)) {
                 return content.containsKey(resource);
             }
-            // A package is a resource too: scanners of the classpath, such as Spring's, begin with its directories.
+            // A package is a resource too: classpath scanners, such as Spring's, start from its directories.
             Path file = path.resolve(resource);
             return file.startsWith(path) && Files.exists(file);
         }

@@ -16,8 +16,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The preparation of the classes under test. It weaves the few that the aspects advise, and rewrites all for the
- * simulated JVM. Records which other classes are looked up for each class. Thread-safe.
+ * The weaver for the classes under test. It weaves the few that the aspects advise, and rewrites all of them for the
+ * simulated JVM. It records which other classes are looked up for each class. Thread-safe.
  */
 final class ClassWeaver {
     private final Aspects aspects;
@@ -61,8 +61,8 @@ final class ClassWeaver {
     }
 
     /**
-     * @param classBytes returns the original bytes of a class by its name with slashes, or null
-     * @param scopes returns the scope of a class by its name with slashes
+     * @param classBytes returns the original bytes of a class by internal name, or null
+     * @param scopes returns the scope of a class by internal name
      */
     ClassWeaver(
             Aspects aspects, Function<String, byte[]> classBytes, Function<String, Scope> scopes,
@@ -78,7 +78,7 @@ final class ClassWeaver {
     /**
      * Weaves and rewrites a class.
      *
-     * @param name the name with dots
+     * @param name the dotted name
      * @param source the jar or directory that holds the class
      */
     WovenClass prepare(String name, Object source, byte[] bytes) {
@@ -107,8 +107,8 @@ final class ClassWeaver {
     }
 
     /**
-     * Rewrites a class with a new rewriter, because a rewriter remembers its conclusions and would not look their
-     * classes up again.
+     * Rewrites a class with a new rewriter, because a rewriter caches its results and would not repeat the class
+     * lookups behind them.
      */
     private byte[] rewrite(String name, Object source, byte[] bytes, Set<String> lookedUp) {
         try {

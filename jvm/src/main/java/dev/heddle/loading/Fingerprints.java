@@ -9,8 +9,8 @@ import java.util.function.Function;
 /**
  * The checksums of what the weaver finds when it looks up classes on a classpath. Thread-safe.
  *
- * <p>The fingerprint of a class is the checksum of the whole jar or directory that holds it. This needs no class to be
- * read, and also covers the {@linkplain Scopes scope} of the class, which depends on the other classes in its jar.
+ * <p>The fingerprint of a class is the checksum of the whole jar or directory that holds it. This avoids reading any
+ * class, and also covers the {@linkplain Scopes scope} of the class, which depends on the other classes in its jar.
  */
 final class Fingerprints {
 
@@ -20,12 +20,12 @@ final class Fingerprints {
     private final Map<ClassPathEntry, Long> ofEntries = new IdentityHashMap<>();
     private final Map<String, Long> ofClasses = new ConcurrentHashMap<>();
 
-    /** @param classBytes returns the unwoven bytes of a class by its name with slashes, or null */
+    /** @param classBytes returns the unwoven bytes of a class by internal name, or null */
     Fingerprints(ClassPath classPath, Function<String, byte[]> classBytes, Scopes scopes) {
         this.scopes = scopes;
         this.classPath = classPath;
         this.classBytes = classBytes;
-        // Read the jars at once: a later build may replace a file, while the classpath still has the old one open.
+        // Read the jars immediately: a later build may replace a file, while the classpath still has the old one open.
         classPath.entries().forEach(entry -> ofEntries.put(entry, new Checksum().add(entry).value()));
     }
 
@@ -33,7 +33,7 @@ final class Fingerprints {
         return ofEntries.get(entry);
     }
 
-    /** Returns a value that changes if one of these classes, named with slashes, changes, appears or disappears. */
+    /** Returns a value that changes if one of these classes, given by internal name, changes, appears or disappears. */
     long of(List<String> names) {
         Checksum sum = new Checksum();
         for (String name : names) {

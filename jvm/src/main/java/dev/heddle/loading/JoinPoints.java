@@ -15,7 +15,7 @@ import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The places in which the aspects apply, as their {@link Advises} annotations list them. */
+/** The locations where the aspects apply, as their {@link Advises} annotations list them. */
 final class JoinPoints {
     private static final Set<String> COUNTERS =
             Set.of(AtomicInteger.class.descriptorString(), AtomicLong.class.descriptorString());
@@ -30,8 +30,8 @@ final class JoinPoints {
     /**
      * One piece of advice in one class, or in the classes whose names have a common prefix.
      *
-     * @param advice the name of the method that AspectJ has generated for the advice
-     * @param type the name with slashes
+     * @param advice the name of the method that AspectJ generated for the advice
+     * @param type the internal name
      */
     private record JoinPoint(String advice, String type, boolean prefix, List<String> methods, String ifPresent) {
         boolean isIn(String name) {
@@ -39,7 +39,7 @@ final class JoinPoints {
         }
     }
 
-    /** @param aspects the bytes of the aspects' classes */
+    /** @param aspects the bytes of the aspect classes */
     JoinPoints(List<byte[]> aspects) {
         for (byte[] bytes : aspects) {
             ClassNode aspect = new ClassNode();
@@ -74,7 +74,7 @@ final class JoinPoints {
         return value instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of(value.toString());
     }
 
-    /** Returns true if some advice applies in the class with this name, written with slashes, and these bytes. */
+    /** Returns true if any advice applies in the class with this internal name and these bytes. */
     boolean occurIn(String name, byte[] bytes) {
         return all.stream().anyMatch(point -> point.isIn(name)) || ClassFile.interfaces(bytes).stream()
                 .anyMatch(type -> interfaces.stream().anyMatch(type::startsWith))
@@ -82,7 +82,7 @@ final class JoinPoints {
                         && ClassFile.mentions(bytes, COUNTERS::contains);
     }
 
-    /** Returns true if {@link #requireAll} examines the class with this name, written with dots. */
+    /** Returns true if {@link #requireAll} examines the class with this dotted name. */
     boolean areRequiredIn(String className) {
         String name = className.replace('.', '/');
         return required.stream().anyMatch(point -> point.isIn(name));
@@ -91,8 +91,8 @@ final class JoinPoints {
     /**
      * Checks that all advice for the libraries on a classpath applies.
      *
-     * @param woven returns the woven bytes of a class by its name with slashes
-     * @throws LoadingException if some advice does not apply
+     * @param woven returns the woven bytes of a class by internal name
+     * @throws LoadingException if any advice does not apply
      */
     void requireAll(ClassPath classPath, Function<String, byte[]> woven, String remedy) {
         NavigableSet<String> names = classPath.classNames().map(name -> name.replace('.', '/'))
@@ -112,7 +112,7 @@ final class JoinPoints {
         }
     }
 
-    /** Returns a class that shows that the advice is needed on a classpath, or null. */
+    /** Returns a class whose presence shows that the advice is needed on a classpath, or null. */
     private static String neighbor(JoinPoint point, NavigableSet<String> names) {
         if (point.ifPresent != null) {
             return names.contains(point.ifPresent) ? point.ifPresent : null;

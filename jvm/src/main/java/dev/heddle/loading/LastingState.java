@@ -4,7 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.stream.Stream;
 
-/** A check for static state that does not begin anew in each execution, and so could leak into another scenario. */
+/** A check for static state that is not reset for each execution, and so could leak into another scenario. */
 final class LastingState {
     private LastingState() {}
 
@@ -18,7 +18,8 @@ final class LastingState {
     }
 
     private static boolean isIn(Field field) {
-        // A plain object may be a lock. The first scenario that uses it decides if all nodes share it.
+        // A static Object field may hold a lock. Whether all nodes share that lock depends on the first scenario to use
+        // it.
         return field.getType() == Object.class && Modifier.isStatic(field.getModifiers());
     }
 }

@@ -10,16 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An actor library that can be under test. Pekko has the classes of Akka in other packages. */
+/** An actor library that can be under test. Pekko has the same classes as Akka, in different packages. */
 enum Library {
     AKKA("Akka", "akka/", "2.6.", "2.6.0 to 2.6.21", "2.6.21"),
     PEKKO("Pekko", "org/apache/pekko/", "1.", "1.0.3 to 1.7.1", "1.7.1");
 
     private static final Pattern VERSION = Pattern.compile("(?:akka|pekko)\\.version\\s*=\\s*\"([^\"]+)\"");
 
-    /** The name in messages. */
+    /** The name shown in messages. */
     final String title;
-    /** The supported versions, in words. */
+    /** A description of the supported versions. */
     final String supported;
 
     /** The package of its classes, with slashes. */
@@ -61,7 +61,7 @@ enum Library {
         return found.get(0);
     }
 
-    /** Returns the library in some jars and directories, or null. */
+    /** Returns the library in the given jars and directories, or null. */
     static Library on(List<Path> entries) {
         try (ClassPath opened = ClassPath.open(entries)) {
             return on(opened);
@@ -88,7 +88,7 @@ enum Library {
         return version.find() ? version.group(1) : "";
     }
 
-    /** Refuses a version outside the supported series, such as Akka 2.5 or 2.7. Accepts any newer Pekko. */
+    /** Rejects a version outside the supported series, such as Akka 2.5 or 2.7. Accepts any newer Pekko. */
     private void requireSupported(ClassPath classPath) {
         String version = version(classPath);
         if (!version.isEmpty() && !version.startsWith(versionPrefix) && !(this == PEKKO && isNewer(version))) {
@@ -118,7 +118,7 @@ enum Library {
         return directory + "actor/ActorSystem.class";
     }
 
-    /** Returns the word for the library in the names of Heddle's packages and resources. */
+    /** Returns the library's identifier in the names of Heddle's packages and resources. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
     }

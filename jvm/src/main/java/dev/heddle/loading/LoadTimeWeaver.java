@@ -30,7 +30,7 @@ import org.aspectj.weaver.tools.WeavingAdaptor;
 public final class LoadTimeWeaver extends WeavingAdaptor implements BiFunction<String, byte[], byte[]> {
 
     static {
-        // BCEL's default repository first lists all classes of the JDK, which takes half a second.
+        // BCEL's default repository first lists all JDK classes, which takes half a second.
         Repository.setRepository(new ClassLoaderRepository(LoadTimeWeaver.class.getClassLoader()));
     }
 
@@ -38,8 +38,8 @@ public final class LoadTimeWeaver extends WeavingAdaptor implements BiFunction<S
 
     /**
      * @param aspects the aspects' class names
-     * @param classBytes returns the unwoven bytes of a class by its name with slashes, or null
-     * @param generated receives the classes that weaving adds, by name with dots
+     * @param classBytes returns the unwoven bytes of a class by internal name, or null
+     * @param generated receives the classes that weaving adds, by dotted name
      */
     public LoadTimeWeaver(
             List<String> aspects, Function<String, byte[]> classBytes, BiConsumer<String, byte[]> generated) {
@@ -48,7 +48,7 @@ public final class LoadTimeWeaver extends WeavingAdaptor implements BiFunction<S
         createMessageHandler();
         setMessageHandler(new ThrowingHandler());
         bcelWorld = new WeaverWorld(getMessageHandler());
-        // Third-party classes mention missing types. Errors of the weaver are reported at any lint level.
+        // Third-party classes refer to missing types. Weaver errors are reported at any lint level.
         bcelWorld.getLint().loadDefaultProperties();
         bcelWorld.getLint().setAll("ignore");
         bcelWorld.setBehaveInJava5Way(true);

@@ -58,13 +58,13 @@ final class LoadedCode implements CodeUnderTest {
         }
     }
 
-    /** Returns the words for the part of a jar that the project's settings do not include in the application. */
+    /** Describes the part of a jar that the project's settings do not include in the application. */
     private String describe(ClassPathEntry jar) {
         boolean partly = jar.classes().anyMatch(name -> scopes.project.includes(name.replace('/', '.')).orElse(false));
         return (partly ? "the rest of " : "") + jar.path().getFileName();
     }
 
-    /** Adds the code of a program with its own classpath. Of two versions of a file, the first counts. */
+    /** Adds the code of a program with its own classpath. If a file has two versions, the first wins. */
     void include(LoadedCode program) {
         programs.add(program);
     }
@@ -114,7 +114,7 @@ final class LoadedCode implements CodeUnderTest {
     @Override
     public List<String> source(String file) {
         List<List<String>> texts = withPrograms().flatMap(code -> code.texts(file)).distinct().toList();
-        // Two packages may have a file of this name, and the wrong one would mislead.
+        // Two packages may have a file with this name, and the wrong one would be misleading.
         return texts.size() == 1 ? texts.get(0) : List.of();
     }
 
@@ -138,8 +138,8 @@ final class LoadedCode implements CodeUnderTest {
     }
 
     /**
-     * Returns the analysis of all classes in the packages that have run, so that an actor which never started shows
-     * too.
+     * Returns the analysis of all classes in the packages that have run, so that an actor which never started is
+     * included.
      */
     private LineAnalysis analysis() {
         Map<String, boolean[]> ran = new HashMap<>();

@@ -30,10 +30,10 @@ public final class MavenArtifacts {
     private MavenArtifacts() {}
 
     /**
-     * Returns the classpath of some artifacts. Must be called outside of any simulation.
+     * Returns the classpath of the given artifacts. Must be called outside of any simulation.
      *
      * @param artifacts each is {@code GROUP:ARTIFACT:VERSION}, with an optional {@code :CLASSIFIER}
-     * @throws LoadingException if an artifact has another form, or cannot be resolved
+     * @throws LoadingException if an artifact is malformed, or cannot be resolved
      */
     public static List<Path> resolve(List<String> artifacts) {
         return KNOWN.computeIfAbsent(artifacts, MavenArtifacts::lookUp);
@@ -42,7 +42,7 @@ public final class MavenArtifacts {
     private static List<Path> lookUp(List<String> artifacts) {
         artifacts.forEach(MavenArtifacts::requireCoordinates);
         String names = String.join(", ", artifacts);
-        // These versions do not always stand for the same jars.
+        // These versions do not always resolve to the same jars.
         Path kept = names.matches(".*(-SNAPSHOT|:LATEST|:RELEASE)\\b.*")
                 ? null
                 : CacheDirectory.classPath(CacheDirectory.ofUser(), new Checksum().add(names).toString());
@@ -130,7 +130,8 @@ public final class MavenArtifacts {
                 properties.store(input, null);
             }
             String errors = output.lines().collect(Collectors.joining(": "));
-            // onExit() needs the default executor of CompletableFuture, which may not run once a simulation has begun.
+            // onExit() needs the default executor of CompletableFuture, which may not run once a simulation has
+            // started.
             if (resolver.waitFor() != 0) {
                 throw new IOException(errors);
             }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The message for a missing scenario class, with the most similar scenario of the classpath. */
+/** The message for a missing scenario class, with the most similar scenario on the classpath. */
 final class NearestNames {
     private static final String SCENARIO = ".*\\)Ldev/heddle/api/(Actor|Process)?Scenario;";
 
@@ -31,7 +31,7 @@ final class NearestNames {
                 .orElse("; add the jar or directory that holds it");
     }
 
-    /** Returns true if a class or a superclass has, or calls, a method that returns a scenario. */
+    /** Returns true if a class or a superclass declares or calls a method that returns a scenario. */
     private static boolean isScenario(String name, ClassPath classPath) {
         byte[] bytes = name == null ? null : classPath.read(name + ".class");
         if (bytes == null || ClassFile.javaVersion(bytes) == 0) {

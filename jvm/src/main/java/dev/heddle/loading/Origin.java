@@ -41,8 +41,8 @@ enum Origin {
     }
 
     /**
-     * Returns true for a resource of Akka, a manifest, and a list of service providers. The target must not see those
-     * of the parent, or configurations and versions would mix, and the target would get Heddle's own logging.
+     * Returns true for Akka resources, manifests and service provider lists. The target must not see the parent's
+     * copies, or configurations and versions would mix, and the target would get Heddle's own logging.
      */
     static boolean isLibraryResource(String resource) {
         return resource.equals("reference.conf") || resource.equals("version.conf")

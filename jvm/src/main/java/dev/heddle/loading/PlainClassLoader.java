@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A loader that loads a classpath as the plain runtime would, without any rewriting. Of Heddle's classes, only those
+ * A loader that loads a classpath as a normal JVM would, without any rewriting. Of Heddle's classes, only those
  * that run the test frameworks link to the classpath.
  */
 public final class PlainClassLoader extends URLClassLoader {
@@ -27,7 +27,7 @@ public final class PlainClassLoader extends URLClassLoader {
             byte[] bytes = Resources.bytes(HEDDLE, TargetClassLoader.resourceOf(name));
             return defineClass(name, bytes, 0, bytes.length);
         }
-        // The classpath may lack sbt's test interface, and the command line lacks Heddle's engine for JUnit.
+        // The classpath may lack sbt's test interface, and the command line lacks Heddle's JUnit engine.
         boolean shared = (Origin.isHeddle(name) || name.startsWith("sbt.testing."))
                 && HEDDLE.getResource(TargetClassLoader.resourceOf(name)) != null;
         return shared ? HEDDLE.loadClass(name) : super.findClass(name);

@@ -1,7 +1,7 @@
 package dev.heddle.loading;
 
 /**
- * The use of a classpath.
+ * The purpose of a classpath.
  *
  * @param scenario the loader of the scenario if this is the classpath of one of its programs; otherwise null
  * @param mainClass the name of the program's main class, or null

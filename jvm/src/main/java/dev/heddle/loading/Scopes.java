@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** The {@link Scope} of each class of a classpath, which decides how far the class is rewritten. Thread-safe. */
+/** The {@link Scope} of each class on a classpath, which determines how much the class is rewritten. Thread-safe. */
 final class Scopes {
 
     private static final String API = "dev/heddle/api/";
 
-    /** The resources by which SLF4J 2 and SLF4J 1 find a backend. */
+    /** The resources through which SLF4J 2 and SLF4J 1 find a backend. */
     private static final List<String> BACKEND_MARKS =
             List.of("META-INF/services/org.slf4j.spi.SLF4JServiceProvider", "org/slf4j/impl/StaticLoggerBinder.class");
 
@@ -66,14 +66,14 @@ final class Scopes {
     /** Returns the part of a class's package that names its organization or project, such as {@code com/example}. */
     private static String root(String name) {
         List<String> parts = List.of(name.split("/"));
-        // A first part of more than three letters is not a top-level domain.
+        // A first segment of more than three letters is not a top-level domain.
         int length = SpecialCase.SHARED_DOMAIN.appliesTo(name) ? 3 : parts.get(0).length() > 3 ? 1 : 2;
         return String.join("/", parts.subList(0, Math.min(length, parts.size() - 1)));
     }
 
     /**
-     * Returns true if the package of a class belongs to the application, false if it is excluded, and empty if the
-     * class's jar or directory has to decide.
+     * Returns true if the package of a class belongs to the application, false if it is excluded, and empty if that
+     * depends on the class's jar or directory.
      */
     Optional<Boolean> byPackage(String name) {
         if (server) {
@@ -86,17 +86,17 @@ final class Scopes {
         return project.includes(dotted).or(() -> related ? Optional.of(true) : Optional.empty());
     }
 
-    /** Returns all that the scope of a class depends on, other than {@link #byPackage} and its jar or directory. */
+    /** Returns everything that a class's scope depends on, other than {@link #byPackage} and its jar or directory. */
     String settings() {
         return library + " " + hasLoggingBackend;
     }
 
-    /** Returns the scope of a class that is named with slashes. */
+    /** Returns the scope of a class by its internal name. */
     Scope of(String name) {
         if (name.startsWith("java/")) {
             return Scope.JDK;
         } else if (library != null && name.startsWith(library.directory)) {
-            // Tests are often in the packages of the library, to reach its internals.
+            // Tests are often in the library's packages, to reach its internals.
             return classPath.find(name + ".class") instanceof ClassPathEntry.Directory
                     ? Scope.APPLICATION
                     : Scope.FRAMEWORK;

@@ -54,7 +54,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private final ClassLoader fallback;
     final LoadedCode code;
     final Path cache;
-    /** The classpaths of the scenario's programs, by their entries and their purpose. */
+    /** The classpaths of the scenario's programs, keyed by entries and purpose. */
     final Map<List<Object>, TargetClassPath> programs = new ConcurrentHashMap<>();
     private final Map<Path, ProtectionDomain> domains = new ConcurrentHashMap<>();
 
@@ -62,9 +62,9 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private volatile List<URL> manifests;
 
     TargetClassLoader(ClassPath classPath, Purpose purpose, ClassLoader parent, Path cache) {
-        // A name would appear in every stack trace, where some tests look for the names of classes.
+        // A name would appear in every stack trace, where some tests look for class names.
         super(parent);
-        // Without this call, the flags of the JVM would decide, and the same seed could give another execution.
+        // Without this call, the JVM flags would decide, and the same seed could produce a different execution.
         setDefaultAssertionStatus(true);
         IdentityHashes.assignToModuleOf(this);
         this.classPath = classPath;
@@ -170,7 +170,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         return found;
     }
 
-    /** Defines a class of the classpath. Returns null if there is none. */
+    /** Defines a class from the classpath. Returns null if there is none. */
     private Class<?> define(String name) {
         classPath.requireOpen(name);
         TargetClasses.Definition found = classes.find(name);
@@ -211,9 +211,9 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     }
 
     /**
-     * Returns the unwoven bytes of a class from the place where it would be loaded, or null if there is none.
+     * Returns the unwoven bytes of a class from wherever it would be loaded, or null if there is none.
      *
-     * @param internalName the name with slashes
+     * @param internalName the internal name
      */
     private byte[] classBytes(String internalName) {
         String resource = internalName + ".class";

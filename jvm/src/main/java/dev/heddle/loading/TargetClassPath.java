@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /**
  * The classes under test, loaded so that every join point in them is woven.
  *
- * <p>The library under test is the Akka or Pekko of the classpath, or the bundled Akka if the application uses it and
+ * <p>The library under test is the Akka or Pekko on the classpath, or the bundled Akka if the application uses it and
  * the classpath lacks it. There may be none. The library, Scala and Heddle's adapter are defined by the target's
  * loader. Shared classes, such as the engine, are always the parent's.
  */
@@ -61,7 +61,7 @@ public final class TargetClassPath implements AutoCloseable {
     /**
      * Opens a classpath.
      *
-     * @param cache the directory for woven classes, or null to keep none
+     * @param cache the directory for woven classes, or null to disable caching
      */
     static TargetClassPath open(List<Path> classPath, ClassLoader parent, Path cache) {
         return open(classPath, Purpose.SCENARIO, parent, cache);
@@ -96,7 +96,7 @@ public final class TargetClassPath implements AutoCloseable {
                 boolean bundled = nested.isEmpty() && Library.AKKA.isUsedBy(opened);
                 opened = opened.followedBy(bundled ? BundledJars.unpack(BundledJars.AKKA) : nested);
             }
-            // Woven code needs AspectJ's runtime. If the application has its own, that comes first.
+            // Woven code needs AspectJ's runtime. If the application has its own, that copy takes precedence.
             opened = opened.followedBy(List.of(BundledJars.file(WeaverLoader.DIRECTORY + "aspectjrt.jar")));
             return new TargetClassPath(opened, purpose, parent, cache);
         } catch (RuntimeException | Error e) {
@@ -121,7 +121,7 @@ public final class TargetClassPath implements AutoCloseable {
     /**
      * Checks that each entry is a directory or a jar.
      *
-     * @param source the origin of the entries, such as an option, with which an error message begins
+     * @param source the origin of the entries, such as an option, used as the prefix of error messages
      * @throws LoadingException if an entry is missing, or neither a directory nor a jar
      */
     public static void requireUsable(List<Path> entries, String source) {
@@ -133,7 +133,7 @@ public final class TargetClassPath implements AutoCloseable {
         return Library.on(entries) == Library.PEKKO;
     }
 
-    /** Sets the receiver of a note that is given once, before a new classpath is woven, which takes seconds. */
+    /** Sets the listener for a notice that is issued once, before a new classpath is woven, which takes seconds. */
     public static void beforeWeaving(Consumer<String> notes) {
         TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new classpath; later runs start faster"));
     }
@@ -151,9 +151,10 @@ public final class TargetClassPath implements AutoCloseable {
     }
 
     /**
-     * Returns the class with this name, written with dots.
+     * Returns the class with this dotted name.
      *
-     * @throws LoadingException if there is no such class, with the most similar names, or if it cannot be linked
+     * @throws LoadingException if there is no such class (the message suggests similar names), or if it cannot be
+     *     linked
      */
     public Class<?> load(String name) {
         if (name.indexOf('/') >= 0) {
@@ -169,7 +170,7 @@ public final class TargetClassPath implements AutoCloseable {
         }
     }
 
-    /** Returns one line about a missing class that another class needs, with the fix. */
+    /** Returns a one-line message about a missing class that another class needs, with the fix. */
     public String missing(String needing, NoClassDefFoundError e) {
         String missing = MissingClass.of(e).orElse(e.getMessage());
         boolean ofLibrary = library != null && SpecialCase.ACTOR_RUNTIME.appliesTo(missing);
@@ -178,14 +179,14 @@ public final class TargetClassPath implements AutoCloseable {
                 : "");
     }
 
-    /** Returns true if a class, named with dots, belongs to the application; see {@link Scopes}. */
+    /** Returns true if a class, given its dotted name, belongs to the application; see {@link Scopes}. */
     public boolean isApplication(String className) {
         return SimulatedJvm.outside(() -> loader.scope(className) == Scope.APPLICATION);
     }
 
     /**
-     * Returns true if another scenario can use these classes. That is not so while a thread runs a simulation with
-     * them, for example in a handler that hangs, if a class is broken, or if the application has static state that
+     * Returns true if another scenario can use these classes. Returns false if a thread is running a simulation with
+     * them (for example, in a hung handler), if a class is broken, or if the application has static state that
      * outlives an execution.
      */
     public boolean isReusable() {
@@ -196,7 +197,7 @@ public final class TargetClassPath implements AutoCloseable {
                 && loader.code.application.stream().noneMatch(LastingState::isIn);
     }
 
-    /** Returns the names of the classes in a directory or jar, with dots and sorted. */
+    /** Returns the sorted, dotted names of the classes in a directory or jar. */
     public static List<String> classNames(Path entry) {
         try (ClassPathEntry opened = ClassPathEntry.open(entry)) {
             return opened.classes().map(ClassPath::className).sorted().toList();
@@ -208,7 +209,7 @@ public final class TargetClassPath implements AutoCloseable {
         return library == null ? Optional.empty() : library.remark(classPath);
     }
 
-    /** Returns a class of Heddle's adapter by its simple name, or empty if there is no actor library. */
+    /** Returns one of Heddle's adapter classes by its simple name, or empty if there is no actor library. */
     public Optional<Class<?>> adapter(String simpleName) {
         return Optional.ofNullable(library).map(own -> load("dev.heddle." + own.id() + "." + simpleName));
     }
@@ -222,7 +223,7 @@ public final class TargetClassPath implements AutoCloseable {
         return loader.code;
     }
 
-    /** Returns the code of the classpath that has defined a class, or empty if another loader has. */
+    /** Returns the code of the classpath that defined a class, or empty if another loader defined it. */
     public static Optional<CodeUnderTest> codeOf(Class<?> type) {
         return type.getClassLoader() instanceof TargetClassLoader own ? Optional.of(own.code) : Optional.empty();
     }

@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /**
  * The class loader of AspectJ's weaver. AspectJ is nested in Heddle's jar, so that it cannot conflict with the version
- * of a user's project. It cannot be relocated, because compiled aspects name its classes in binary attributes.
+ * in a user's project. It cannot be relocated, because compiled aspects name its classes in binary attributes.
  */
 final class WeaverLoader extends URLClassLoader {
 
@@ -26,7 +26,7 @@ final class WeaverLoader extends URLClassLoader {
                 ClassLoader.getPlatformClassLoader());
     }
 
-    /** Returns a function from the name and the bytes of a class to its woven bytes; see {@link LoadTimeWeaver}. */
+    /** Returns a function from a class's name and bytes to its woven bytes; see {@link LoadTimeWeaver}. */
     @SuppressWarnings("unchecked")
     static synchronized BiFunction<String, byte[], byte[]> newWeaver(
             List<String> aspects, Function<String, byte[]> classBytes, BiConsumer<String, byte[]> generated) {

@@ -6,9 +6,10 @@ import java.util.Map;
 /**
  * The result of weaving and rewriting one class.
  *
- * @param name the name with dots
- * @param dependencies the classes that were looked up to produce the result, including missing ones, with slashes
+ * @param name the dotted name
+ * @param dependencies the internal names of the classes that were looked up to produce the result, including missing
+ *     ones
  * @param fingerprint the {@linkplain Fingerprints fingerprint} that the dependencies had
- * @param bytes the bytes of the class, and of the classes that weaving has generated for it, by their names with dots
+ * @param bytes the bytes of the class, and of the classes generated for it by weaving, keyed by dotted name
  */
 record WovenClass(String name, List<String> dependencies, long fingerprint, Map<String, byte[]> bytes) {}

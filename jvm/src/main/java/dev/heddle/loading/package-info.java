@@ -3,8 +3,8 @@
  * woven as they load.
  *
  * <p>This package is defined by the application loader, which may not see the Akka under test, so it must not use types
- * of Akka, Scala, {@code dev.heddle.akka}, {@code dev.heddle.api} or {@code dev.heddle.aspects}. To weave more classes,
- * name them in the advice's {@link dev.heddle.loading.Advises} annotation; to move a package between the loaders,
- * change {@link dev.heddle.loading.Origin}.
+ * from Akka, Scala, {@code dev.heddle.akka}, {@code dev.heddle.api} or {@code dev.heddle.aspects}. To weave more
+ * classes, name them in the advice's {@link dev.heddle.loading.Advises} annotation; to move a package between the
+ * loaders, change {@link dev.heddle.loading.Origin}.
  */
 package dev.heddle.loading;

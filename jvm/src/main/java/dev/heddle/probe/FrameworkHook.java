@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 /**
- * The methods by which test frameworks run or filter tests. The frameworks are reached by reflection, because the
+ * The methods through which test frameworks run or filter tests. The frameworks are accessed by reflection, because the
  * agent's class loader may not see them.
  */
 enum FrameworkHook {
@@ -47,7 +47,7 @@ enum FrameworkHook {
     TESTNG_RUN("org/testng/TestRunner", "run", "()V", true) {
         @Override
         void collect(Object runner, Object none, SelectedTests tests) throws Throwable {
-            // Listing the members of the runner would need Guice, which is optional.
+            // Listing the runner's members would need Guice, which is optional.
             Class<?> methods = Class.forName("[Lorg.testng.ITestNGMethod;", false, runner.getClass().getClassLoader());
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(runner.getClass(), MethodHandles.lookup());
             Object[] running = (Object[]) lookup.bind(runner, "getAllTestMethods", methodType(methods)).invoke();
@@ -62,7 +62,7 @@ enum FrameworkHook {
                     tests.add(null, className, (String) call(method, "getMethodName"), false);
                 }
             }
-            // The reporters of TestNG need the times at which the tests have begun and ended.
+            // TestNG's reporters need the tests' start and end times.
             for (String field : List.of("m_startDate", "m_endDate")) {
                 lookup.findSetter(runner.getClass(), field, Date.class).invoke(runner, new Date(0));
             }
@@ -75,7 +75,7 @@ enum FrameworkHook {
             call(get(runner, "status"), "setCompleted");
         }
     },
-    /** Surefire's own runner, which it uses for JUnit 3 and if it recognizes no framework. */
+    /** Surefire's own runner, which it uses for JUnit 3 and when it recognizes no framework. */
     SUREFIRE_RUN("org/apache/maven/surefire/junit/", "execute", "Ljava/lang/ClassLoader;)V", true) {
         @Override
         void collect(Object runner, Object argument, SelectedTests tests) {
@@ -86,12 +86,12 @@ enum FrameworkHook {
         }
     };
 
-    /** The beginning of the names of the classes that may have the method, with slashes. */
+    /** The internal name prefix of the classes that may declare the method. */
     final String owner;
     final String method;
-    /** The descriptor of the method, or its end if versions differ in their first parameter. */
+    /** The method descriptor, or its suffix if versions differ in their first parameter. */
     final String descriptor;
-    /** True if the method is replaced, and false if it is only watched. */
+    /** True if the method is replaced, and false if it is only observed. */
     final boolean runsTests;
 
     FrameworkHook(String owner, String method, String descriptor, boolean runsTests) {
@@ -102,7 +102,7 @@ enum FrameworkHook {
     }
 
     /**
-     * Records the tests that a call of the method runs or filters.
+     * Records the tests that a call to the method runs or filters.
      *
      * @param argument the method's argument, or its receiver if it has none
      */
@@ -113,9 +113,9 @@ enum FrameworkHook {
                 && method.getReturnType() == void.class;
     }
 
-    /** Turns the parameters that a build tool has given to JUnit into system properties, which JUnit also reads. */
+    /** Turns the parameters that a build tool passed to JUnit into system properties, which JUnit also reads. */
     private static void exportParameters(Object parameters) {
-        // Before version 1.9 of the platform, they cannot be listed.
+        // Before JUnit Platform 1.9, the parameters cannot be listed.
         if (Stream.of(parameters.getClass().getMethods()).anyMatch(method -> method.getName().equals("keySet"))) {
             for (Object key : (Iterable<?>) call(parameters, "keySet")) {
                 if (key.toString().startsWith("junit.")) {
@@ -144,7 +144,7 @@ enum FrameworkHook {
             topLevel = topLevel == null && name != null && !name.contains("$") ? name : topLevel;
         }
         if (outer == null && topLevel != null && !topLevel.equals(inner)) {
-            // A nested class that a test class has inherited runs only as a part of that class.
+            // A nested class that a test class inherits runs only as part of that class.
             if (runs) {
                 tests.add(null, topLevel, SelectedTests.UNNAMED, true);
             }

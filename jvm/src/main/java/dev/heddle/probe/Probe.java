@@ -35,11 +35,11 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * The agent that writes a {@link TestLaunch}. It replaces the methods by which test frameworks run their tests. By then
- * the build tool has applied all its filters and settings, so Heddle does not have to know them.
+ * The agent that writes a {@link TestLaunch}. It replaces the methods through which test frameworks run their tests. By
+ * then the build tool has applied all its filters and settings, so Heddle does not have to know them.
  */
 public final class Probe {
-    /** The system properties that describe this JVM or Heddle's goal, and not the tests. */
+    /** The system properties that describe this JVM or Heddle's Maven goal rather than the tests. */
     private static final Pattern NOT_OF_TESTS = Pattern.compile(
             "(sun\\.|heddle\\.(?!allowNative)|java\\.class\\.path"
                     + "|user\\.(timezone|language|country|region)|surefire\\.real\\.).*");
@@ -66,7 +66,7 @@ public final class Probe {
                 try {
                     return hooked(name, bytes);
                 } catch (RuntimeException | Error e) {
-                    // The JVM would ignore the exception, and the framework's tests would be left out without a word.
+                    // The JVM would ignore the exception, and the framework's tests would be silently omitted.
                     fail("cannot rewrite " + name + ": " + e);
                     return null;
                 }
@@ -74,7 +74,7 @@ public final class Probe {
         });
     }
 
-    /** Returns the class with calls of {@link #enter}, or null if it has no method of a {@link FrameworkHook}. */
+    /** Returns the class with calls to {@link #enter}, or null if it has no {@link FrameworkHook} method. */
     private static byte[] hooked(String className, byte[] bytes) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         List<FrameworkHook> hooks = new ArrayList<>();
@@ -119,13 +119,13 @@ public final class Probe {
         method.instructions.insert(code);
     }
 
-    /** Called at the beginning of the method of a {@link FrameworkHook}. */
+    /** Called on entry to a {@link FrameworkHook} method. */
     public static synchronized void enter(String name, Object receiver, Object argument) throws IOException {
         FrameworkHook hook = FrameworkHook.valueOf(name);
         try {
             hook.collect(receiver, argument, TESTS);
         } catch (Throwable e) {
-            // A framework would catch the exception, and its tests would be left out without a word.
+            // A framework would catch the exception, and its tests would be silently omitted.
             fail(e.toString());
         }
         if (hook.runsTests && !failed) {
@@ -156,7 +156,8 @@ public final class Probe {
                 flags.add("-D" + name + "=" + System.getProperty(name));
             }
         }
-        // A region that is set after the start of a JVM has no effect, except for a zone that is not yet in use.
+        // Locale and time zone properties set after JVM startup have no effect, except for a time zone that is not yet
+        // in use.
         if (!System.getProperty("user.timezone", "").isEmpty()) {
             flags.add("-Duser.timezone=" + TimeZone.getDefault().getID());
         }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The tests that a build tool is going to run, and those that its filters have looked at. */
+/** The tests that a build tool is going to run, and those that its filters have examined. */
 final class SelectedTests {
-    /** The name that stands for tests which a framework does not name. */
+    /** The placeholder for tests that a framework does not name. */
     static final String UNNAMED = "";
 
     private final Map<String, Set<String>> selected = new TreeMap<>();
@@ -24,7 +24,7 @@ final class SelectedTests {
      *
      * @param outer the outermost class of the test's container, or null
      * @param className the class of the test, which may be nested in that class
-     * @param runs false if a filter is looking at the test
+     * @param runs false if a filter is examining the test
      */
     void add(String outer, String className, String test, boolean runs) {
         boolean nested = outer != null && className.startsWith(outer + "$");
@@ -58,7 +58,7 @@ final class SelectedTests {
         return names;
     }
 
-    /** Returns true if a nested class may have been selected by its name, which hides the others from filters. */
+    /** Returns true if a nested class may have been selected by name, which hides the other tests from filters. */
     private boolean areOfOneNestedClass(Set<String> tests) {
         return nestedPrefixes.stream().anyMatch(prefix -> tests.stream().allMatch(test -> test.startsWith(prefix)));
     }

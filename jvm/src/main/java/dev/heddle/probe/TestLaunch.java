@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 /**
  * A JVM that a build tool has started for its tests.
  *
- * @param flags the flags of the JVM, with the system properties that the tool has set later, and without agents
- * @param tests each {@code CLASS}, or {@code CLASS#TEST} if the tool has left out some tests of the class
+ * @param flags the JVM flags, including the system properties that the tool set later but excluding agents
+ * @param tests each {@code CLASS}, or {@code CLASS#TEST} if the tool excluded some of the class's tests
  * @param unsupported the names of tests that belong to no class, so that Heddle cannot run them
  */
 public record TestLaunch(
@@ -51,9 +51,9 @@ public record TestLaunch(
     }
 
     /**
-     * Reads the file that the {@link Probe} has written.
+     * Reads the file that the {@link Probe} wrote.
      *
-     * @throws IOException also if the probe could not list the tests
+     * @throws IOException if reading fails or the probe could not list the tests
      */
     public static TestLaunch read(Path file) throws IOException {
         Properties values = new Properties();

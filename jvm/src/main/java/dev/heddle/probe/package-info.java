@@ -1,2 +1,2 @@
-/** An agent for the test JVM of a build tool, which learns the tool's tests and settings without running a test. */
+/** An agent for a build tool's test JVM that discovers the tool's tests and settings without running a test. */
 package dev.heddle.probe;

@@ -5,12 +5,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
-/** The limits of time and steps, the number of replays and the smallest execution so far, shared by all workers. */
+/** The time and step limits, the number of replays and the smallest execution so far, shared by all workers. */
 final class Budget {
     /** The last quarter of the time is reserved for required work. */
     private static final int RESERVED_PART = 4;
 
-    /** A replay costs its steps from FREE_STEPS to MAX_STEPS. So short replays are free, and a few long ones fit. */
+    /**
+     * A replay is charged only for steps between FREE_STEPS and MAX_STEPS, so short replays are free, and a few long
+     * ones fit the budget.
+     */
     private static final long FREE_STEPS = 20_000;
     private static final long MAX_STEPS = 100_000;
 
@@ -33,12 +36,15 @@ final class Budget {
         lowNanos = limited ? endNanos - timeNanos / RESERVED_PART : Long.MAX_VALUE;
     }
 
-    /** Returns the steps that count when a variant of an execution is replayed. */
+    /** Returns the number of steps charged when a variant of an execution is replayed. */
     static long cost(Execution execution) {
         return Math.max(0, Math.min(execution.length(), MAX_STEPS) - FREE_STEPS);
     }
 
-    /** Pays for a replay. Only required searches pay: they run one after the other, so the sum is deterministic. */
+    /**
+     * Charges a replay to the budget. Only required searches are charged: they run one after the other, so the sum is
+     * deterministic.
+     */
     void pay(Execution varied) {
         stepsLeft.addAndGet(-cost(varied));
     }
@@ -51,7 +57,7 @@ final class Budget {
         replays.incrementAndGet();
     }
 
-    /** Records an execution; the smallest one is the result if minimizing ends early. */
+    /** Records an execution; the smallest one is the result if minimization ends early. */
     void reached(Execution execution) {
         best.accumulateAndGet(execution, (a, b) -> a == null || Size.ORDER.compare(b, a) < 0 ? b : a);
     }
@@ -79,7 +85,7 @@ final class Budget {
         return timeUp || timeLow ? Ending.TIME : stepsUsedUp() ? Ending.STEPS : Ending.DONE;
     }
 
-    /** Returns true if the time is used up or minimizing was stopped. */
+    /** Returns true if time has run out or minimization was stopped. */
     boolean isOver() {
         timeUp = timeUp || isPast(endNanos);
         return timeUp || stopRequested;

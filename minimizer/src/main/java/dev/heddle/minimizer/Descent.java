@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * One task of the minimizer: it holds an execution, and replaces it by smaller ones with the same violation.
+ * One minimizer task: it holds an execution, and replaces it with smaller ones with the same violation.
  *
  * <p>The result depends only on the task, never on other tasks or the number of workers.
  */
@@ -30,7 +30,9 @@ final class Descent {
     private Execution current;
     private long replays;
 
-    /** @param otherViolations the first execution with each other violation that occurred, by its shape */
+    /**
+     * @param otherViolations the first execution with each other violation that occurred, keyed by failure signature
+     */
     record Result(Execution execution, Map<String, Execution> otherViolations) {}
 
     /** Returns a search that may use the whole budget. */
@@ -69,7 +71,7 @@ final class Descent {
         return new Result(current, otherViolations);
     }
 
-    /** Returns true if the pass has found a smaller execution. The pass ends at the first one that is not new. */
+    /** Returns true if the pass found a smaller execution. The pass ends at the first one that is not new. */
     private boolean apply(Pass pass, Rng order, Predicate<Execution> isNew) {
         Execution before = current;
         Proposals proposals = pass.propose(current, order);
@@ -96,7 +98,7 @@ final class Descent {
      * Shrinks the first random execution that shows the violation, if there is one.
      *
      * @param headers the targets to try, one after the other
-     * @param first the number of the first of the executions to try with each
+     * @param first the index of the first execution to try for each target
      */
     Result descendFromOther(List<Pass> passes, List<Header> headers, long first, long count) {
         for (Header header : headers) {
@@ -145,7 +147,7 @@ final class Descent {
         return removal == null;
     }
 
-    /** Returns the execution of a candidate if it shows the wanted violation, else null. */
+    /** Returns the execution of a candidate if it shows the expected violation, else null. */
     private Execution run(Candidate candidate) {
         if (results.containsKey(candidate)) {
             return results.get(candidate);
@@ -161,7 +163,7 @@ final class Descent {
         return execution;
     }
 
-    /** Returns the execution if it shows the wanted violation, else null. Records other violations. */
+    /** Returns the execution if it shows the expected violation, else null. Records other violations. */
     private Execution wanted(Supplier<Execution> run) {
         replays++;
         budget.countReplay();

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Functions on the events of schedules. */
+/** Utilities for schedule events. */
 public final class EventShape {
     private static final String BEFORE_CONTENTS = " {([<";
 
@@ -40,14 +40,14 @@ public final class EventShape {
         return event instanceof Boot;
     }
 
-    /** Returns the message, timer or task that an event concerns, or null if there is none. */
+    /** Returns the message, timer or task that an event refers to, or null if there is none. */
     public static Handover handover(Event event) {
         return event.delivery() instanceof Handover handover ? handover : null;
     }
 
     /**
-     * Returns the faults of these moves that can be inserted into an execution: single events, and pairs of a fault and
-     * the event that ends it.
+     * Returns the faults of the given kinds that can be inserted into an execution: single events, and pairs of a fault
+     * and the event that ends it.
      */
     public static List<List<Event>> insertions(List<String> nodes, Set<Move> moves) {
         List<Event> single = Faults.ALL.stream()
@@ -73,7 +73,7 @@ public final class EventShape {
         return At.plain(event) instanceof Command e ? e.client() : null;
     }
 
-    /** Returns a function that replaces names in events, including the texts of messages. */
+    /** Returns a function that replaces names in events, including in message text. */
     public static UnaryOperator<Event> renaming(Map<String, String> names) {
         Pattern pattern = names(names.keySet());
         return event -> {
@@ -101,7 +101,7 @@ public final class EventShape {
         return text.substring(0, end);
     }
 
-    /** Returns events in simulated time, with all from an index on delayed. */
+    /** Returns the timed events, delaying those from the given index onward. */
     public static List<Event> shifted(List<Event> events, int from, long nanos) {
         List<Event> moved = new ArrayList<>(events);
         moved.subList(from, moved.size()).replaceAll(event -> new At(event.atNanos() + nanos, At.plain(event)));

@@ -11,9 +11,9 @@ import java.util.List;
  *
  * @param schedule the events that were executed; a strict replay repeats the execution
  * @param steps the causal relations of each event
- * @param recoveryPhaseEvents the events after faults stopped (the recovery phase), if a safety violation occurred in that phase;
- *     otherwise empty
- * @param length the number of all steps that were run, including those that the schedule does not list
+ * @param recoveryPhaseEvents the events after faults stopped (the recovery phase), if a safety violation occurred in
+ *     that phase; otherwise empty
+ * @param length the total number of steps that were run, including those that the schedule does not list
  */
 public record Execution(
         List<String> nodes, Schedule schedule, Violation violation, List<Step> steps, List<Event> recoveryPhaseEvents,
@@ -28,7 +28,7 @@ public record Execution(
         }
     }
 
-    /** Creates an execution that has no steps but the events of its schedule. */
+    /** Creates an execution whose only steps are the events of its schedule. */
     public Execution(List<String> nodes, Schedule schedule, Violation violation, List<Step> steps) {
         this(nodes, schedule, violation, steps, List.of(), steps.size());
     }

@@ -4,7 +4,7 @@ import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.schedule.Header;
 import java.util.List;
 
-/** Replays candidates. Only the thread that created an experiment uses it. */
+/** A runner that replays candidates. Only the thread that created an experiment uses it. */
 public interface Experiment extends AutoCloseable {
     /**
      * Replays a candidate leniently up to the first violation.
@@ -23,7 +23,7 @@ public interface Experiment extends AutoCloseable {
      * Runs a new random execution, as a search for violations does, up to the first violation.
      *
      * @param header the target, and the seed of all random choices
-     * @param number the number of the execution among those of the seed
+     * @param number the execution's index for that seed
      * @return the execution, or null if there was no violation
      * @throws UncontrolledException if the target's behavior is uncontrolled
      */

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Escapes local minima by mutating executions at random and shrinking the results.
+ * A search that escapes local minima by mutating executions at random and shrinking the results.
  *
- * <p>Several walks run side by side, in rounds. Exploration ends after at least two rounds without a gain, once they
- * are half as much work as shrinking and the rounds up to the last gain.
+ * <p>Several walks run side by side, in rounds. Exploration ends after at least two rounds without improvement, once
+ * those rounds have cost half as much as the shrinking and all rounds up to the last improvement.
  */
 final class Exploration {
     static final int WALKS = 8;
@@ -29,7 +29,10 @@ final class Exploration {
 
     private Execution best;
 
-    /** @param replays the number of replays without gain after which exploration ends, for the usual length */
+    /**
+     * @param replays the number of replays without improvement after which exploration ends, for an execution of
+     *     typical length
+     */
     Exploration(WorkerPool workers, Plan plan, Budget budget, long replays) {
         this.workers = workers;
         this.plan = plan;
@@ -40,7 +43,7 @@ final class Exploration {
     /**
      * Returns the smallest execution found.
      *
-     * @param starts executions with the same violation, the smallest first
+     * @param starts executions with the same violation, smallest first
      */
     Execution run(List<Execution> starts) {
         best = starts.get(0);
@@ -57,10 +60,10 @@ final class Exploration {
     }
 
     /**
-     * Returns the number of rounds to try after a gain.
+     * Returns the number of rounds to try after an improvement.
      *
-     * @param shrinking the replays before exploration
-     * @param lastGain the round of the gain, from 1; 0 if there was none
+     * @param shrinking the number of replays before exploration
+     * @param lastGain the round of the improvement, starting at 1; 0 if there was none
      */
     private double patience(long shrinking, int lastGain) {
         double roundsToGain = (double) shrinking / (WALKS * replaysOfWalk()) + lastGain;
@@ -86,7 +89,7 @@ final class Exploration {
         return ends.stream().map(Descent.Result::execution).toList();
     }
 
-    /** Returns the replays of a walk in one round. */
+    /** Returns the number of replays per walk in one round. */
     private long replaysOfWalk() {
         double equalPart = (double) replays / (WALKS * ROUNDS_WITHOUT_GAIN);
         return Math.max(1, (long) (equalPart * Size.effort(best, MIN_EFFORT, MAX_EFFORT)));

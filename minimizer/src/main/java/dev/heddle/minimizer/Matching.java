@@ -2,7 +2,7 @@ package dev.heddle.minimizer;
 
 import java.util.List;
 
-/** The choice of a message to deliver if the one named by a candidate does not exist. */
+/** The rule for choosing a message to deliver if the one named by a candidate does not exist. */
 public enum Matching {
     /** Only a message with the same text; otherwise the event is skipped. */
     EQUAL,

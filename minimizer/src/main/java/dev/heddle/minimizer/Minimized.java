@@ -19,13 +19,13 @@ public record Minimized(
         boolean oneMinimal,
         Ending ending,
         List<Execution> others) {
-    /** The reason why minimizing ended. */
+    /** The reason minimization ended. */
     public enum Ending {
         /** The minimizer ran to completion. */
         DONE,
         /** The time limit was reached. */
         TIME,
-        /** The execution is very long, and the limit of replayed steps was reached. */
+        /** The execution is very long, and the limit on replayed steps was reached. */
         STEPS,
         /** {@link Minimizer#stop} was called. */
         STOPPED

@@ -15,13 +15,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Makes schedules small while they show the same violation.
+ * A minimizer that shrinks schedules while preserving their violation.
  *
  * <ol>
  *   <li>Replays the schedule twice, to be sure that its violation is repeatable.
- *   <li>Shrinks it several times, with the candidates in different orders ({@link Descent}). If wanted, also shrinks
+ *   <li>Shrinks it several times, with the candidates in different orders ({@link Descent}). Optionally also shrinks
  *       other executions with the same violation.
- *   <li>Escapes local minima by random changes, until the gains stop ({@link Exploration}).
+ *   <li>Escapes local minima through random changes, until they stop helping ({@link Exploration}).
  *   <li>Makes the result easier to read, and checks that no single event can be removed.
  * </ol>
  *
@@ -31,13 +31,18 @@ public final class Minimizer {
     private static final int DESCENTS = 4;
     private static final int BRIEF_DESCENTS = 2;
     private static final int OTHER_EXECUTIONS = 4;
-    /** Converts the replays of the options to a {@link Budget}. A quick search gets 38 replays of the highest cost. */
+    /**
+     * Converts the replay count in the options to a {@link Budget}. A quick search gets 38 replays at the highest cost.
+     */
     private static final long STEPS_PER_REPLAY = 5_000;
 
-    /** The random executions to try for each other execution. A long result raises this by {@link Size#effort}. */
+    /**
+     * The number of random attempts at finding each alternative execution. A long result raises this by {@link
+     * Size#effort}.
+     */
     private static final int USUAL_ATTEMPTS = 64;
     private static final int MAX_EFFORT = 16;
-    /** The smallest cluster to search. In a smaller one, any failure takes the majority and may explain a violation. */
+    /** The smallest cluster to search. In a smaller one, any failure loses the majority and may explain a violation. */
     private static final int MIN_CLUSTER = 3;
 
     private final Supplier<? extends Experiment> experiments;
@@ -95,7 +100,7 @@ public final class Minimizer {
                 oneMinimal, budget.ending(), workers.otherViolations());
     }
 
-    /** Ends minimizing soon, with the smallest execution so far. Any thread may call this. */
+    /** Stops minimization shortly, keeping the smallest execution so far. Any thread may call this. */
     public void stop() {
         budget.stop();
     }
@@ -140,7 +145,7 @@ public final class Minimizer {
         }
     }
 
-    /** Returns the results of several descents, the smallest first. */
+    /** Returns the results of several descents, smallest first. */
     private List<Execution> shrink(WorkerPool workers, Plan plan, Execution start) {
         activity = "shrinking";
         boolean costly = Budget.cost(start) > 0;

@@ -1,6 +1,6 @@
 package dev.heddle.minimizer;
 
-/** Receives progress about ten times a second, on the thread that called the minimizer. */
+/** A listener that receives progress updates about ten times a second, on the thread that called the minimizer. */
 @FunctionalInterface
 public interface MinimizerListener {
     /** A listener that does nothing. */

@@ -4,16 +4,16 @@ package dev.heddle.minimizer;
  * The limits of a minimizer.
  *
  * @param jobs the number of workers; it does not change the result
- * @param replays exploration ends after about this many replays without a shorter execution; also scales the limit
- *     of steps for very long executions
+ * @param replays exploration ends after about this many replays without a shorter execution; also scales the step limit
+ *     for very long executions
  * @param afresh true if the result may come from another execution with the same violation
  * @param brief true to run fewer descents and no exploration, for targets with long executions
- * @param timeNanos minimizing ends after this time, with the smallest execution so far
+ * @param timeNanos minimization ends after this time, with the smallest execution so far
  */
 public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean brief, long timeNanos) {
-    /** The budget of a long search: some seconds for the bundled targets. More replays rarely gain anything. */
+    /** The budget of a long search: a few seconds for the bundled targets. More replays rarely help. */
     public static final long LONG_REPLAYS = 6_000;
-    /** The budget of a search whose user waits for the explanation. */
+    /** The budget for a search when the user is waiting for the explanation. */
     public static final long QUICK_REPLAYS = 600;
 
     public MinimizerOptions {

@@ -1,6 +1,6 @@
 package dev.heddle.minimizer;
 
-/** The candidates of a pass. A candidate counts as rejected unless {@link #accepted} is called. */
+/** The candidates that a pass proposes. A candidate counts as rejected unless {@link #accepted} is called. */
 public interface Proposals {
     /** Returns the next candidate, or null at the end. */
     Candidate next();

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The order of executions from small to large.
+ * The ordering of executions by size.
  *
- * <p>The main criterion is the number of deliveries and externals, including those of a
- * {@linkplain Execution#recoveryPhaseEvents recovery phase}. Ties are broken by the number of externals (a fault is less
- * likely than a late delivery), by the size of the cluster, and then by readability. The order is total for schedules
+ * <p>The main criterion is the number of deliveries and external events, including those of a
+ * {@linkplain Execution#recoveryPhaseEvents recovery phase}. Ties are broken by the number of external events (a fault
+ * is less likely than a late delivery), by the cluster size, and then by readability. The order is total for schedules
  * with the same header.
  */
 public final class Size {
-    /** The order by the number of deliveries and externals only. */
+    /** The ordering by the number of deliveries and external events only. */
     static final Comparator<Execution> BY_COUNT = Comparator.comparingInt(Size::total);
 
-    /** The complete order. */
+    /** The full ordering. */
     public static final Comparator<Execution> ORDER = BY_COUNT
             .thenComparingInt(e -> e.schedule().externals())
             .thenComparingInt(e -> e.schedule().header().nodes())
@@ -38,8 +38,8 @@ public final class Size {
     private Size() {}
 
     /**
-     * Returns the work that is worth spending on a shorter execution, as a multiple of the usual work within these
-     * bounds. Like the number of small changes, it grows with the square of the length.
+     * Returns the effort worth spending to find a shorter execution, as a multiple of the usual effort, clamped to
+     * these bounds. Like the number of possible small changes, it grows with the square of the length.
      */
     static double effort(Execution execution, double min, double max) {
         double length = total(execution) / USUAL_LENGTH;
@@ -90,7 +90,7 @@ public final class Size {
         return switches;
     }
 
-    /** Returns the number of pairs of nodes whose first events are not in the order of their names. */
+    /** Returns the number of node pairs whose first events are not in name order. */
     private static int disorder(Execution execution) {
         List<Integer> first =
                 acting(execution).stream().distinct().map(execution.nodes()::indexOf).toList();
@@ -103,7 +103,7 @@ public final class Size {
         return pairs;
     }
 
-    /** Returns the sum of the distances from causes to their effects, boots aside. */
+    /** Returns the sum of the distances from causes to their effects, ignoring boots. */
     private static int delays(Execution execution) {
         int sum = 0;
         for (int i = 0; i < execution.steps().size(); i++) {

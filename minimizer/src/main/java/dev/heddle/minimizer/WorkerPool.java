@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Threads that run tasks, each with an experiment of its own. */
+/** Threads that run tasks, each with its own experiment. */
 final class WorkerPool implements AutoCloseable {
     private static final long POLL_MILLIS = 100;
     private static final long CLOSE_TIMEOUT_MILLIS = 2_000;
@@ -47,7 +47,7 @@ final class WorkerPool implements AutoCloseable {
         });
     }
 
-    /** Runs searches, which get their numbers from 0, and returns the results in that order. */
+    /** Runs searches, numbered from 0, and returns the results in that order. */
     List<Descent.Result> search(int count, BiFunction<Experiment, Integer, Descent.Result> search) {
         List<Future<Descent.Result>> futures =
                 IntStream.range(0, count).mapToObj(i -> threads.submit(() -> search.apply(experiment(), i))).toList();
@@ -56,7 +56,7 @@ final class WorkerPool implements AutoCloseable {
         return results;
     }
 
-    /** Returns the first execution with each other violation that the searches have met. */
+    /** Returns the first execution with each other violation that the searches encountered. */
     List<Execution> otherViolations() {
         return List.copyOf(otherViolations.values());
     }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param learners the new servers, as a bit mask of positions; they receive entries but have no vote
  * @param round the number of the current round, from 1
  * @param goal the leader's last log index when the round began
- * @param heard the learners that have answered since the round began or the last election timeout expired, as a bit
+ * @param heard the learners that have replied since the round began or the last election timeout expired, as a bit
  *     mask
  * @param slow true if an election timeout expired in this round
  */
@@ -34,7 +34,7 @@ record CatchUp(long ticket, List<String> target, long learners, int round, long 
         return new CatchUp(ticket, target, learners, round, goal, heard | ServerPositions.bit(server), slow);
     }
 
-    /** Records that an election timeout expired in this round. Learners must answer again before the next timeout. */
+    /** Records that an election timeout expired in this round. Learners must reply again before the next timeout. */
     CatchUp slower() {
         return new CatchUp(ticket, target, learners, round, goal, 0, true);
     }
@@ -43,12 +43,12 @@ record CatchUp(long ticket, List<String> target, long learners, int round, long 
         return (learners & ServerPositions.bit(server)) != 0;
     }
 
-    /** Returns the learners that have not answered, as a bit mask. */
+    /** Returns the learners that have not replied, as a bit mask. */
     long silent() {
         return learners & ~heard;
     }
 
-    /** Returns true if all learners have answered and hold the entries of this round. */
+    /** Returns true if all learners have replied and hold the entries of this round. */
     boolean reached(Progress progress) {
         for (long left = learners; left != 0; left &= left - 1) {
             if (progress.matchIndex(Long.numberOfTrailingZeros(left)) < goal) {

@@ -19,7 +19,7 @@ public interface Effects {
     void cancel(RaftTimer timer);
 
     /**
-     * Answers a read or a membership change.
+     * Responds to a read or a membership change.
      *
      * @param ticket the ticket of the request
      */

@@ -86,7 +86,7 @@ final class Elections {
         return cluster.voters(membership).has(cluster.selfPosition()) ? none.grant(cluster.self()) : none;
     }
 
-    /** Repeats vote requests that have not been answered in time (§5.1). */
+    /** Resends vote requests that received no reply in time (§5.1). */
     void retry(RaftState state, Effects effects) {
         requestVotes(state, state.role() == Role.PRE_CANDIDATE ? Purpose.PRE_VOTE : Purpose.ELECTION, effects);
     }
@@ -121,7 +121,7 @@ final class Elections {
         return voter.withVotedFor(request.candidate());
     }
 
-    /** Answers a pre-vote request (thesis §9.6). The server's own vote in this term does not matter. */
+    /** Responds to a pre-vote request (thesis §9.6). The server's own vote in this term does not matter. */
     private void preVote(RaftState state, RequestVote request, long nowNanos, Effects effects) {
         boolean granted = rules.grantsPreVote(state, request, terms.hearsLeader(state, nowNanos));
         effects.send(request.candidate(), new VoteReply(granted ? request.term() : state.currentTerm(), cluster.self(),

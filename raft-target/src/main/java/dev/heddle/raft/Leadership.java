@@ -8,10 +8,10 @@ import java.util.List;
  * The state of a leader beyond Figure 2, discarded when the leadership ends; immutable.
  *
  * @param rounds the leader's heartbeat rounds
- * @param reads the unanswered reads, the oldest first
- * @param transferTo the server to which the leadership is being transferred, or null
+ * @param reads the unanswered reads, oldest first
+ * @param transferTo the server to which leadership is being transferred, or null
  * @param timeoutNowSent true if the leader has sent {@link TimeoutNow} in this term
- * @param heard the servers that have answered since the last quorum check, as a bit mask
+ * @param heard the servers that have replied since the last quorum check, as a bit mask
  * @param catchUp the new servers that are being brought up to date, or null
  */
 record Leadership(Rounds rounds, List<Read> reads, String transferTo, boolean timeoutNowSent, long heard,
@@ -23,8 +23,8 @@ record Leadership(Rounds rounds, List<Read> reads, String transferTo, boolean ti
      * A client's read.
      *
      * @param ticket the number that identifies the request
-     * @param round the heartbeat round that must confirm the read, 0 while the read waits for a committed entry of the
-     *     leader's term
+     * @param round the heartbeat round that must confirm the read, 0 while the read waits for a committed entry from
+     *     the leader's term
      */
     record Read(long ticket, long round) {}
 

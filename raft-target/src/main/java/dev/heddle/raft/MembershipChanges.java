@@ -12,7 +12,7 @@ import java.util.List;
  * delay commits once they count towards a majority (thesis §4.2.1).
  *
  * <p>The change begins after the first round that takes less than an election timeout. It is abandoned after
- * {@link #MAX_ROUNDS} slower rounds, or if a new server does not answer within an election timeout.
+ * {@link #MAX_ROUNDS} slower rounds, or if a new server does not reply within an election timeout.
  */
 final class MembershipChanges {
 

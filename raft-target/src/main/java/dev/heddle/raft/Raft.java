@@ -120,7 +120,7 @@ public final class Raft {
         return replication.read(state, ticket, nowNanos, effects);
     }
 
-    /** Returns why the membership cannot be changed now, or null if it can. */
+    /** Returns the reason why the membership cannot be changed now, or null if it can. */
     private String refusal(RaftState state, ChangeMembership change) {
         List<String> target = change.servers();
         if (target.isEmpty() || target.stream().distinct().count() != target.size()
@@ -137,8 +137,8 @@ public final class Raft {
     }
 
     /**
-     * Begins a membership change if this server is the leader and the change is possible (§6). The request is answered
-     * through {@link Effects#answer}: at once, or after new servers have been brought up to date.
+     * Starts a membership change if this server is the leader and the change is possible (§6). The request is answered
+     * through {@link Effects#answer}: immediately, or after new servers have been brought up to date.
      */
     public RaftState changeMembership(
             RaftState state, ChangeMembership change, long ticket, long nowNanos, Effects effects) {

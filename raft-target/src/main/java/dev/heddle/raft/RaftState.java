@@ -50,7 +50,7 @@ public record RaftState(
         return (unanswered & 1L << peer) != 0;
     }
 
-    /** Returns the state of a leader beyond Figure 2. */
+    /** Returns the leader state that Figure 2 does not cover. */
     Leadership leadership() {
         return extensions.leadership();
     }
@@ -76,13 +76,13 @@ public record RaftState(
                 Role.FOLLOWER, leader, none, 0, progress, extensions.withLeadership(Leadership.NONE));
     }
 
-    /** Returns a server that asks for pre-votes (thesis §9.6). */
+    /** Returns a server that is asking for pre-votes (thesis §9.6). */
     RaftState preCandidate(Votes ownVote, long unanswered) {
         return new RaftState(currentTerm, votedFor, log, commitIndex, lastApplied,
                 Role.PRE_CANDIDATE, null, ownVote, unanswered, progress, extensions);
     }
 
-    /** Returns a candidate of the next term that has voted for itself. */
+    /** Returns a candidate in the next term that has voted for itself. */
     RaftState candidate(String self, Votes ownVote, long unanswered) {
         return new RaftState(currentTerm + 1, self, log, commitIndex, lastApplied,
                 Role.CANDIDATE, null, ownVote, unanswered, progress, extensions);
@@ -155,7 +155,7 @@ public record RaftState(
         return 31 * hash + progress.hashCode() + extensions.hashCode();
     }
 
-    /** Returns the state in one line, without the fields that the server's role does not use. */
+    /** Returns the state as a single line, without the fields that the server's role does not use. */
     @Override
     public String toString() {
         return role + "{term=" + currentTerm

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Read-only queries that bypass the log (thesis §6.4). A leader that has committed an entry of its term answers a read
- * after a majority has confirmed its leadership, or at once if it holds a lease.
+ * Read-only queries that bypass the log (thesis §6.4). A leader that has committed an entry from its own term answers a
+ * read after a majority has confirmed its leadership, or immediately if it holds a lease.
  */
 final class Reads {
 
@@ -27,8 +27,8 @@ final class Reads {
     }
 
     /**
-     * Adds a read. It is answered at once under a lease; otherwise it waits for a new heartbeat round or for a
-     * committed entry of this term.
+     * Adds a read. It is answered immediately under a lease; otherwise it waits for a new heartbeat round or for a
+     * committed entry from this term.
      */
     RaftState add(RaftState leader, long ticket, long nowNanos, Effects effects) {
         if (!rules.servesReads(leader)) {
@@ -43,14 +43,14 @@ final class Reads {
         return begun.withLeadership(leadership.with(new Read(ticket, leadership.rounds().current())));
     }
 
-    /** Begins a new heartbeat round. */
+    /** Starts a new heartbeat round. */
     RaftState nextRound(RaftState leader, long nowNanos) {
         Leadership leadership = leader.leadership();
         Rounds rounds = leadership.rounds() == Rounds.NONE ? Rounds.of(cluster.size()) : leadership.rounds();
         return leader.withLeadership(leadership.withRounds(rounds.next(nowNanos)));
     }
 
-    /** Begins a round for the reads that have waited for a committed entry of this term. */
+    /** Starts a round for the reads that were waiting for an entry from this term to commit. */
     RaftState startWaiting(RaftState leader, long nowNanos) {
         List<Read> reads = leader.leadership().reads();
         if (reads.stream().noneMatch(read -> read.round() == 0) || !rules.servesReads(leader)) {
@@ -95,7 +95,7 @@ final class Reads {
     }
 
     /**
-     * Returns true if the leader holds a lease: servers that answered a round vote for no other candidate until an
+     * Returns true if the leader holds a lease: servers that acknowledged a round vote for no other candidate until an
      * election timeout after the round began (thesis §6.4.1). A leader that has sent {@link TimeoutNow} has no lease,
      * because servers may vote for the transfer target immediately.
      */

@@ -32,7 +32,7 @@ final class Replication {
 
     /**
      * Sends a new leader's initial heartbeat (§5.2) and resumes any unfinished membership change. If the latest
-     * membership is uncommitted, appends a no-op, because entries of earlier terms cannot be committed by counting
+     * membership is uncommitted, appends a no-op, because entries from earlier terms cannot be committed by counting
      * replicas (§5.4.2).
      */
     RaftState begin(RaftState elected, long nowNanos, Effects effects) {
@@ -216,7 +216,7 @@ final class Replication {
 
     /**
      * Abandons a leadership transfer after an election timeout (thesis §3.10), and steps down if no majority has
-     * answered during that time (thesis §6.2).
+     * replied during that time (thesis §6.2).
      */
     RaftState electionTimeout(RaftState leader, Effects effects) {
         RaftState remaining = leader.leadership().transferTo() == null

@@ -29,13 +29,13 @@ import java.util.Set;
 public class Rules {
     private final Set<Bug> bugs;
 
-    /** Creates the rules of a Raft with these bugs, in any combination. */
+    /** Creates rules with the given bugs enabled. Any combination is allowed. */
     public Rules(Collection<Bug> bugs) {
         this.bugs = EnumSet.noneOf(Bug.class);
         this.bugs.addAll(bugs);
     }
 
-    /** Returns the rules of the paper. */
+    /** Returns the rules as specified in the paper. */
     public static Rules correct() {
         return new Rules(Set.of());
     }
@@ -46,7 +46,7 @@ public class Rules {
 
     // ---- elections (§5.2, §5.4.1; thesis §9.6) ----
 
-    /** Returns the empty set of votes with which a candidacy starts. */
+    /** Returns the empty vote set that a candidate starts with. */
     public Votes noVotes() {
         return has(Bug.RAFT_45) ? GrantCount.NONE : VoterSet.EMPTY;
     }
@@ -105,12 +105,15 @@ public class Rules {
         return preVote && !has(Bug.NO_PREVOTE_LIVELOCK);
     }
 
-    /** Returns true if a server ignores a vote request, given whether it hears from a leader (§6; thesis §4.2.3). */
+    /**
+     * Returns true if a server ignores a vote request, given whether it has recently heard from a leader (§6; thesis
+     * §4.2.3).
+     */
     boolean ignoresVoteRequest(boolean hearsLeader) {
         return hearsLeader && !has(Bug.NO_PREVOTE_LIVELOCK);
     }
 
-    /** Returns true if a leader steps down, given whether a majority answered within an election timeout. */
+    /** Returns true if a leader steps down, given whether a majority replied within an election timeout. */
     boolean stepsDownWithoutQuorum(boolean majorityAnswered) {
         return !majorityAnswered && !has(Bug.OLD_LEADER_BLOCKS);
     }
@@ -217,7 +220,7 @@ public class Rules {
 
     // ---- stable storage (Figure 2, "Persistent state on all servers") ----
 
-    /** Writes and syncs the changes to term, vote and log before any message of the step is sent. */
+    /** Writes and syncs the changes to term, vote and log before any of the step's messages are sent. */
     public void persist(RaftState before, RaftState after, Storage storage) {
         if (has(Bug.RAFT_62)) {
             return;
@@ -310,7 +313,7 @@ public class Rules {
 
     // ---- clients (§8; thesis §6.3, §6.4) ----
 
-    /** Returns true if a command of a session has been applied already. */
+    /** Returns true if a session's command has already been applied. */
     public boolean isDuplicate(long lastSequence, long sequence) {
         return sequence <= lastSequence && !has(Bug.DUPLICATE_APPLY);
     }
@@ -320,13 +323,13 @@ public class Rules {
         return log.matches(index, term);
     }
 
-    /** Returns true if a leader may serve reads: it has committed an entry of its own term. */
+    /** Returns true if a leader may serve reads: it has committed an entry from its own term. */
     boolean servesReads(RaftState leader) {
         return leader.log().termAt(leader.commitIndex()) == leader.currentTerm()
                 || has(Bug.READ_INDEX_BEFORE_COMMIT);
     }
 
-    /** Returns true if a reply to {@code answeredRound} confirms a read that waits for {@code readRound}. */
+    /** Returns true if a reply to {@code answeredRound} confirms a read that is waiting for {@code readRound}. */
     boolean confirmsRead(long answeredRound, long readRound) {
         return answeredRound >= readRound
                 || has(Bug.READ_BEFORE_QUORUM)
@@ -341,9 +344,9 @@ public class Rules {
         return has(Bug.LEASE_READ_SKEW) ? electionMinNanos : electionMinNanos - maxDriftNanos;
     }
 
-    // ---- helpers of the seeded bugs ----
+    // ---- helpers for the seeded bugs ----
 
-    /** The number of votes received, including repeated votes of the same server. */
+    /** The number of votes received, including duplicate votes from the same server. */
     private record GrantCount(int count) implements Votes {
         static final Votes NONE = new GrantCount(0);
 
@@ -371,7 +374,7 @@ public class Rules {
         }
     }
 
-    /** A storage that syncs before each write instead of after it, so the latest write is never durable. */
+    /** A storage wrapper that syncs before each write instead of after it, so the latest write is never durable. */
     private record SyncsBeforeWriting(Storage storage) implements Storage {
         @Override
         public void write(JournalRecord written) {

@@ -9,7 +9,7 @@ import dev.heddle.raft.storage.TermAndVote;
 import dev.heddle.raft.storage.Truncated;
 import java.util.Objects;
 
-/** Writes the changes of a step to stable storage. */
+/** Writes a step's changes to stable storage. */
 final class StateWriter {
 
     private StateWriter() {}

@@ -71,7 +71,7 @@ final class Terms {
 
     /**
      * Returns the state of a starting server. With leases, it counts as having just heard from a leader, because it
-     * may have answered one before the restart.
+     * may have replied to one before the restart.
      */
     RaftState started(RaftState state, long nowNanos) {
         return features.lease().on() ? state.withExtensions(state.extensions().heardAt(nowNanos)) : state;

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A comparison of a node's field with a value, such as {@code n1.term>=2}. Numbers are compared as numbers. */
+/** A comparison of a node's field with a value, such as {@code n1.term>=2}. Numbers are compared numerically. */
 record Condition(String subject, String operator, String value) {
     private static final Pattern FORM = Pattern.compile("([^=!<>~]*?)\\s*(==?|!=|<=|>=|<|>|~)\\s*(.*)");
 

@@ -36,9 +36,9 @@ import java.util.function.Function;
 /**
  * A position in an execution, and the operations that change the execution there.
  *
- * <p>The whole execution is recorded, so moving forwards and back costs nothing. A change runs the execution again: the
- * steps before the position must repeat exactly, and the events after it are followed if they are still possible. Only
- * the thread that created the coordinator may use a session; any thread may call {@link #interrupt}.
+ * <p>The whole execution is recorded, so moving forwards and backwards costs nothing. A change reruns the execution:
+ * the steps before the position must repeat exactly, and the events after it are replayed if they are still possible.
+ * Only the thread that created the coordinator may use a session; any thread may call {@link #interrupt}.
  */
 public final class DebugSession {
     private static final int DEFAULT_SETTLE_MILLIS = 10_000;
@@ -56,7 +56,7 @@ public final class DebugSession {
      * Replays the events leniently and positions the session at step 0.
      *
      * @param coordinator a coordinator for this session's exclusive use
-     * @param header the header of the schedule with the events
+     * @param header the header of the schedule that the events come from
      */
     public DebugSession(Coordinator coordinator, Target target, Header header, List<Event> events) {
         origin = events.isEmpty() ? ScheduleOrigin.WRITTEN : ScheduleOrigin.EDITED;
@@ -106,9 +106,9 @@ public final class DebugSession {
     }
 
     /**
-     * Moves forward to the first step that matches a stop.
+     * Moves forward to the first step that matches a stop condition.
      *
-     * @return the stop, or null if no step matches; then the position stays
+     * @return the condition, or null if no step matches, in which case the position is unchanged
      */
     public Stop goForward(List<Stop> stops, int maxSteps) {
         int last = (int) Math.min(timeline.size(), (long) position + maxSteps);
@@ -134,7 +134,7 @@ public final class DebugSession {
         return false;
     }
 
-    /** Returns true in simulated time, in which a schedule contains interventions only. */
+    /** Returns true if the execution uses simulated time, where a schedule contains only interventions. */
     public boolean timed() {
         return header.timing().simulated();
     }
@@ -149,12 +149,12 @@ public final class DebugSession {
         return TimedDebugStrategy.following(all, exact.size(), Integer.MAX_VALUE);
     }
 
-    /** Returns the pending items at the position. */
+    /** Returns the pending items at the current position. */
     public List<PendingItem> pending() {
         return inspect(PendingList::of);
     }
 
-    /** Repeats the execution up to the position and returns the result of an observer. */
+    /** Reruns the execution up to the current position and returns the observer's result. */
     public <T> T inspect(Function<World, T> observer) {
         List<T> seen = new ArrayList<>();
         int[] steps = {0};
@@ -175,7 +175,7 @@ public final class DebugSession {
         return seen.get(0);
     }
 
-    /** Inserts events at the position; later events are followed if they are still possible. */
+    /** Inserts events at the current position; later events are replayed if they are still possible. */
     public void perform(List<Event> events) {
         int kept = lastStepBefore(events.get(0));
         checkEditable(kept);
@@ -205,7 +205,7 @@ public final class DebugSession {
         return step;
     }
 
-    /** Gives an event the current simulated time, unless it already has a time. */
+    /** Stamps an event with the current simulated time, unless it already has a time. */
     private At timed(Event event) {
         long now = position == 0 ? 0 : timeline.step(position).nanos();
         long next = position == timeline.size() ? now : timeline.step(position + 1).nanos();
@@ -222,7 +222,7 @@ public final class DebugSession {
     }
 
     /**
-     * Lets a strategy choose the next steps; the position stays.
+     * Lets a strategy choose the next steps, without changing the position.
      *
      * @return the number of steps that the strategy chose
      */
@@ -254,7 +254,7 @@ public final class DebugSession {
         return new Settle(millis > 0 ? millis : DEFAULT_SETTLE_MILLIS);
     }
 
-    /** Removes the next events of the script; later events are followed if they are still possible. */
+    /** Removes the next events from the script; later events are replayed if they are still possible. */
     public List<Event> skip(int count) {
         List<Event> remaining = timeline.remaining(position);
         if (remaining.isEmpty()) {
@@ -265,7 +265,7 @@ public final class DebugSession {
         return skipped;
     }
 
-    /** Removes all later events and returns their number. */
+    /** Removes all later events and returns how many were removed. */
     public int forget() {
         int count = timeline.remaining(position).size();
         follow(List.of());
@@ -276,7 +276,7 @@ public final class DebugSession {
         replace(execute(replayOf(rest.isEmpty() ? eventsUpToPosition() : timeline.chosen(position), rest)), 0);
     }
 
-    /** Returns the events of an execution that ends at the position. */
+    /** Returns the events of an execution that ends at the current position. */
     private List<Event> eventsUpToPosition() {
         List<Event> events = new ArrayList<>(timeline.chosen(position));
         if (timed() && (events.isEmpty() || !events.get(events.size() - 1).last())) {
@@ -285,7 +285,7 @@ public final class DebugSession {
         return events;
     }
 
-    /** Repeats the execution; the steps before the position must be the same. */
+    /** Reruns the execution; the steps before the current position must be the same. */
     private Timeline execute(DebugStrategy replay) {
         ExecutionRecorder recorder = new ExecutionRecorder();
         Outcome outcome = executed(replay, recorder);
@@ -312,7 +312,7 @@ public final class DebugSession {
         }
     }
 
-    /** Runs an execution. An exception of the scenario or an unknown command leaves the session unchanged. */
+    /** Runs an execution. An exception from the scenario or an unknown command leaves the session unchanged. */
     private Outcome executed(Strategy strategy, StepListener listener) {
         interrupted = false;
         Outcome outcome;
@@ -348,7 +348,7 @@ public final class DebugSession {
     }
 
     /**
-     * Returns the events up to the position as a schedule, after a strict replay of it.
+     * Returns the events up to the current position as a schedule, after replaying it strictly.
      *
      * @return the schedule; its header names the violation at the end, if there is one
      */
@@ -363,7 +363,7 @@ public final class DebugSession {
         return new Schedule(header.withViolation(violation == null ? "" : violation.shape()), events);
     }
 
-    /** Returns the origin of the schedules that this session saves. A person has at least chosen where they end. */
+    /** Returns the origin of the schedules that this session saves. At a minimum, the user chose where they end. */
     public ScheduleOrigin origin() {
         return origin;
     }

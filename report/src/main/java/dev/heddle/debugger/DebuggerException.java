@@ -1,6 +1,6 @@
 package dev.heddle.debugger;
 
-/** A command that cannot be carried out. The message says why, and what to do instead, in one line. */
+/** Thrown if a command cannot be carried out. The message says why, and what to do instead, in one line. */
 public final class DebuggerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Parses an event: a line of a schedule, in which a pending message, timer or task can also be named by its number, or
+ * Parses an event: a schedule line in which a pending message, timer or task can also be named by its number, or
  * by words that identify it uniquely.
  */
 public final class EventParser {
@@ -34,7 +34,7 @@ public final class EventParser {
         this.session = session;
     }
 
-    /** Returns the first words of all events. */
+    /** Returns the keywords that an event can start with. */
     public static List<String> verbs() {
         return Faults.VOCABULARY.verbs().stream().map(Verb::word).distinct().toList();
     }
@@ -54,7 +54,7 @@ public final class EventParser {
         return event;
     }
 
-    /** Returns the pending item with a number. */
+    /** Returns the pending item with the given number. */
     public PendingItem item(String number) {
         int wanted = Integer.parseInt(number);
         if (wanted < 1 || wanted > pending().size()) {
@@ -88,7 +88,7 @@ public final class EventParser {
                 .collect(Collectors.joining(", ")) + (items.size() > MAX_LISTED ? ", …" : "");
     }
 
-    /** Returns the event of an abbreviated line, or null for any other line. */
+    /** Returns the event for an abbreviated line, or null for any other line. */
     private Event parseAbbreviated(String verb, String rest) {
         if (verb.equals("command") && !rest.contains(" -> ") && rest.contains(" ")) {
             int space = rest.indexOf(' ');
@@ -128,7 +128,7 @@ public final class EventParser {
         };
     }
 
-    /** Replaces the number of a pending item by its name. */
+    /** Replaces a pending item's number with its name. */
     private String expanded(String line) {
         Matcher message = MESSAGE.matcher(line);
         if (message.matches()) {
@@ -147,7 +147,10 @@ public final class EventParser {
         }
     }
 
-    /** Returns true if each word is a word of the item's name, a prefix of its kind, or a substring with '='. */
+    /**
+     * Returns true if each word appears as a word in the item's name, is a prefix of its kind, or is a substring
+     * containing '='.
+     */
     private static boolean matches(PendingItem item, String pattern) {
         List<String> names = List.of(item.name().split(" "));
         return Arrays.stream(pattern.split(" +"))

@@ -19,7 +19,7 @@ final class FuzzedSteps implements Strategy {
         return new FuzzedSteps(world -> null, 0);
     }
 
-    /** Returns the fuzzer's choice, or null once it has ended or has used all its steps. */
+    /** Returns the fuzzer's choice, or null once the fuzzer has finished or used all its steps. */
     @Override
     public Action choose(World world) {
         Action action = left > 0 ? fuzzer.choose(world) : null;

@@ -7,11 +7,14 @@ import dev.heddle.harness.event.Run;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.minimizer.EventShape;
 
-/** The kinds of messages, timers and tasks: the first words of their texts. */
+/** The kinds of messages, timers and tasks. A kind is the first word of the item's text. */
 final class Kinds {
     private Kinds() {}
 
-    /** Returns the kind of the message, timer or task that an event delivers or disturbs, or an empty string. */
+    /**
+     * Returns the kind of the message, timer or task that an event delivers or injects a fault into, or an empty
+     * string.
+     */
     static String of(Event event) {
         Handover handover = EventShape.handover(event);
         String text = "";

@@ -5,7 +5,7 @@ import dev.heddle.harness.event.Handover;
 /**
  * A pending message, timer or task.
  *
- * @param number its number in the list, from 1, which is valid until the next step
+ * @param number its 1-based number in the list, which is valid until the next step
  * @param group the heading in the list: {@code n1 -> n2}, {@code timers} or {@code mailboxes and tasks}
  * @param event the event that delivers it
  * @param note a remark, or empty
@@ -17,7 +17,7 @@ public record PendingItem(int number, String group, Handover event, String note,
         return blockedReason.isEmpty();
     }
 
-    /** Returns the line of its event without the first word. */
+    /** Returns the schedule line for this item's event, without the first word. */
     public String name() {
         String line = event.line();
         return line.substring(line.indexOf(' ') + 1);

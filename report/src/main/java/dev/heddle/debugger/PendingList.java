@@ -82,7 +82,7 @@ final class PendingList {
         }
     }
 
-    /** Returns the time of a delivery in simulated time, and an empty string in other models. */
+    /** Returns the delivery time under simulated time, or an empty string under other timing models. */
     private String due(Pending pending) {
         return world.simulated()
                 ? "due at " + Form.seconds(SimulatedTime.dueNanos(pending) - World.EPOCH_NANOS)

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.Set;
 
-/** Parses a stop: a kind of message, an event or its first word, a field, a condition, or {@code violation}. */
+/** Parses a stop condition: a message kind, an event or its first word, a field, a condition, or {@code violation}. */
 public final class StopParser {
     private static final String VIOLATION = "violation";
 
@@ -42,7 +42,9 @@ public final class StopParser {
         return ofField(node, checkedField(node, subject.substring(node.length() + 1), session), condition);
     }
 
-    /** Returns the stop at a step that changes a field, or that makes the condition true if there is one. */
+    /**
+     * Returns a stop condition that matches a step that changes the field or, if a comparison is given, makes it true.
+     */
     private static Stop ofField(String node, String field, Condition condition) {
         String text = node + "." + field + (condition == null ? "" : condition.operator() + condition.value());
         return new Stop(text, (timeline, step) -> {
@@ -58,7 +60,7 @@ public final class StopParser {
         return text.matches("[0-9]{1,9}(\\.[0-9]{1,9})?s");
     }
 
-    /** Returns a stop at the first step at or after the given time. */
+    /** Returns a stop condition that matches the first step at or after the given time. */
     private static Stop atTime(String text, DebugSession session) {
         if (!session.timed()) {
             throw new DebuggerException("there is no " + text + ": time is not simulated in this schedule");
@@ -90,7 +92,9 @@ public final class StopParser {
         return text;
     }
 
-    /** Returns a warning if the stop names a kind or a field that has not appeared yet, or an empty string. */
+    /**
+     * Returns a warning if the stop condition names a kind or a field that has not appeared yet, or an empty string.
+     */
     public static String unseen(Stop stop, DebugSession session) {
         Timeline timeline = session.timeline();
         String node = nodeOf(stop.text(), session);

@@ -12,16 +12,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The debugger's strategy in simulated time, whose schedules list only interventions. */
+/** The debugger's strategy for simulated time, where schedules list only interventions. */
 final class TimedDebugStrategy implements DebugStrategy {
     private final List<Event> events;
     private final ScheduleReplay replay;
     private final FuzzedSteps fuzzed;
     private final StepRange range;
-    /** The world's count of steps when the execution began, or -1 before that. */
+    /** The world's step count when the execution started, or -1 before that. */
     private long firstStep = -1;
 
-    /** The step after which the fuzzer begins, and the last step to run. */
+    /** The step after which the fuzzer takes over, and the last step to run. */
     private record StepRange(int fuzzFrom, int last) {}
 
     private TimedDebugStrategy(List<Event> events, int exact, FuzzedSteps fuzzed, StepRange range) {
@@ -49,7 +49,7 @@ final class TimedDebugStrategy implements DebugStrategy {
 
     @Override
     public Action choose(World world) {
-        // The steps of a recovery phase between two rounds are chosen elsewhere, and count as well.
+        // Recovery phase steps between two rounds are chosen elsewhere, and count as well.
         firstStep = firstStep < 0 ? world.history().steps() : firstStep;
         long steps = world.history().steps() - firstStep;
         Action action = steps >= range.fuzzFrom && !world.recoveryPhase().begun() ? fuzzed.choose(world) : null;
@@ -86,7 +86,7 @@ final class TimedDebugStrategy implements DebugStrategy {
         int reached = replay.reached();
         boolean ended = reached > 0 && At.plain(events.get(reached - 1)) instanceof End;
         if (ended) {
-            // Steps that were added after the end postpone it.
+            // Steps added after the end event postpone it.
             long lastNanos = happened.isEmpty() ? 0 : happened.get(happened.size() - 1).nanos();
             At end = new At(Math.max(lastNanos, events.get(reached - 1).atNanos()), new End());
             script.add(new TimelineEntry(end, TimelineEntry.NOT_REACHED));

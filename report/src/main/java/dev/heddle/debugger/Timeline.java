@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A whole execution. Steps are counted from 1; step 0 is the time before the first.
+ * A whole execution. Steps are numbered from 1; step 0 is the time before the first.
  *
- * @param script the events that the execution followed, with the step of each
+ * @param script the events that the execution followed, with their step numbers
  */
 public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outcome outcome) {
-    /** The synthetic field that tells whether a node is up. */
+    /** The synthetic field that indicates whether a node is up. */
     public static final String UP = "up";
 
     /** Returns the number of steps. */
@@ -74,7 +74,7 @@ public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outco
         return 0;
     }
 
-    /** Returns the events of the script that come after a step, possible or not. */
+    /** Returns the script events that come after a step, whether or not they are possible. */
     List<Event> remaining(int after) {
         return script.stream().skip(nextEntry(after)).map(TimelineEntry::event).toList();
     }
@@ -95,7 +95,7 @@ public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outco
         return kinds;
     }
 
-    /** Returns every field that a node ever showed. */
+    /** Returns every field that a node has ever exposed. */
     public Set<String> fields(String node) {
         Set<String> fields = new LinkedHashSet<>();
         steps.stream().filter(step -> node.equals(step.nodeName())).forEach(step -> {
@@ -106,7 +106,7 @@ public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outco
     }
 
     /**
-     * Returns the steps that led to an event, the latest first.
+     * Returns the steps that led to an event, latest first.
      *
      * @param what the event, which is pending after step {@code at} or happened in the next one
      */

@@ -11,7 +11,7 @@ import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The debugger's strategy in asynchronous time, whose schedules list every choice. */
+/** The debugger's strategy for asynchronous time, where schedules list every choice. */
 final class UntimedDebugStrategy implements DebugStrategy {
     private final List<Event> exact;
     private final FuzzedSteps fuzzed;
@@ -33,7 +33,7 @@ final class UntimedDebugStrategy implements DebugStrategy {
         fuzzed = fuzzer == null ? FuzzedSteps.none() : new FuzzedSteps(world -> fuzz(fuzzer, world), fuzzSteps);
     }
 
-    /** Follows events exactly, and nothing after them. */
+    /** Replays exactly these events, then stops. */
     static UntimedDebugStrategy exactly(List<Event> events) {
         return new UntimedDebugStrategy(events, null, 0, List.of());
     }
@@ -64,7 +64,7 @@ final class UntimedDebugStrategy implements DebugStrategy {
 
     private Action fuzz(Strategy fuzzer, World world) {
         Action action = fuzzer.choose(world);
-        // Strategies boot every node first, but some are up already.
+        // Strategies boot every node first, but some are already up.
         for (int i = 0; i < world.size() && action instanceof ExternalAction event && !event.possible(world); i++) {
             action = fuzzer.choose(world);
         }

@@ -22,7 +22,7 @@ final class Clipping {
                 total <= ALL_TOGETHER ? LONGEST : (int) Math.max(SHORTEST, ALL_TOGETHER / lengths.size()));
     }
 
-    /** Returns the text, or its beginning and the number of characters left out; null for null. */
+    /** Returns the text, or its beginning and the number of characters left out. Returns null if the text is null. */
     String of(String text) {
         if (text == null || text.length() <= longest) {
             return text;

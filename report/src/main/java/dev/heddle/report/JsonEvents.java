@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** An execution as one JSON object, for programs; docs/trace-format.md describes its members. */
+/** An execution as a single machine-readable JSON object; docs/trace-format.md describes its members. */
 public final class JsonEvents {
     /** The version of the format. */
     private static final int VERSION = 1;
@@ -33,7 +33,7 @@ public final class JsonEvents {
                 .put("bugs", header.bugs())
                 .put("network", header.network().id())
                 .put("timing", header.timing().id())
-                // As text: JavaScript cannot represent every long.
+                // Written as a string, because JavaScript cannot represent every long.
                 .put("seed", Long.toString(header.seed()))
                 .put("deliveries", execution.schedule().deliveries())
                 .put("externals", execution.schedule().externals())

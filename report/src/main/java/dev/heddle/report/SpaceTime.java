@@ -43,13 +43,13 @@ public final class SpaceTime {
     public enum Fate {
         /** Still waiting at the end of the execution. */
         PENDING,
-        /** Handed to its receiver, even if a fault disturbed the handler. */
+        /** Handed to its receiver, even if a fault affected the handler. */
         DELIVERED,
         /** Dropped by the network. */
         DROPPED,
-        /** Lost in a crash, a cut or a reset. */
+        /** Lost in a crash, a link cut or a connection reset. */
         LOST,
-        /** Replaced by another message on its way. */
+        /** Replaced by another message in transit. */
         REPLACED,
         /** A timer or task that will never run. */
         CANCELLED
@@ -61,7 +61,7 @@ public final class SpaceTime {
     private final Set<String> clients = new TreeSet<>(BY_NAME);
     private final List<DiagramStep> steps = new ArrayList<>();
     private final Outline outline;
-    /** The indexes of the messages and timers that have reached a mailbox in a step of their own. */
+    /** The indexes of the messages and timers that reached a mailbox in a separate step. */
     private final BitSet arrived = new BitSet();
     private final Clipping clipping;
 
@@ -165,17 +165,17 @@ public final class SpaceTime {
         return steps;
     }
 
-    /** Returns true if the step needs no words: it is minor, or in a long run of steps that change no state. */
+    /** Returns true if the step needs no description: it is minor, or in a long run of steps that change no state. */
     public boolean isQuiet(DiagramStep step) {
         return outline.isMinor(step.number() - 1) || outline.isQuiet(step.number() - 1);
     }
 
-    /** Returns the place at which the code of a step was preempted, or null if it was not. */
+    /** Returns the source location at which a step's code was preempted, or null if it was not. */
     public String preemptedAt(DiagramStep step) {
         return outline.preemptedAt(step.number() - 1);
     }
 
-    /** Returns true if other code of the step's node is preempted during the step. */
+    /** Returns true if other code on the step's node is preempted during the step. */
     public boolean isMeanwhile(DiagramStep step) {
         return outline.isMeanwhile(step.number() - 1);
     }
@@ -205,7 +205,7 @@ public final class SpaceTime {
         DiagramStep step = steps.get(ended.ended() - 1);
         if (step.message() != message && arrived.get(message) && step.message() >= 0
                 && step.record().node() != null && step.record().node().after().up()) {
-            // Other code of the node has taken it from its queue, and has passed it on.
+            // Other code on the node dequeued the message and forwarded it.
             return Fate.DELIVERED;
         } else if (step.message() != message) {
             return ended.delivery() instanceof Deliver ? Fate.LOST : Fate.CANCELLED;
@@ -225,7 +225,10 @@ public final class SpaceTime {
         return text.length() <= LONGEST_SHOWN ? text : EventShape.kind(text);
     }
 
-    /** Returns a string, cut short if the whole diagram would become too large for a browser; null for null. */
+    /**
+     * Returns the string, truncated if the whole diagram would become too large for a browser. Returns null if the
+     * string is null.
+     */
     public String clip(String text) {
         return clipping.of(text);
     }

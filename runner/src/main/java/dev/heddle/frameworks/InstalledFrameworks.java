@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** All test frameworks on the classpath of the loader that has defined this class. */
+/** All test frameworks on the classpath of the loader that defined this class. */
 public final class InstalledFrameworks implements TestFramework {
-    /** Frameworks that may claim the same tests. Only the first that has tests in a class runs them. */
+    /** Frameworks that may claim the same tests. Only the first that finds tests in a class runs them. */
     private final List<TestFramework> alternatives = new ArrayList<>();
 
-    /** The engines of the JUnit Platform, which can have tests in a class beside those of JUnit 4. */
+    /** The JUnit Platform engines, whose tests can share a class with JUnit 4 tests. */
     private final List<TestFramework> engines = new ArrayList<>();
 
     private final Map<String, List<TestFramework>> byClass = new ConcurrentHashMap<>();

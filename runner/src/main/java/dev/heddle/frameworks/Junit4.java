@@ -37,7 +37,7 @@ final class Junit4 implements TestFramework {
         return false;
     }
 
-    /** Returns the annotation that names a class's runner, or null. Ignores the runner that has started Heddle. */
+    /** Returns the annotation that names a class's runner, or null. Ignores the runner that started Heddle. */
     private static RunWith runWith(Class<?> type) {
         RunWith runner = type.getAnnotation(RunWith.class);
         boolean ours = runner != null && runner.value().getName().startsWith("dev.heddle.junit.");

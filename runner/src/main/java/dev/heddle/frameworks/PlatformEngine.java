@@ -25,23 +25,23 @@ import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 
 /**
- * An engine of the JUnit Platform, such as Jupiter.
+ * A JUnit Platform engine, such as Jupiter.
  *
- * <p>The engine is called without the platform's launcher. The classpaths of tests rarely have one, and a launcher
- * fits only the engines of its own version.
+ * <p>The engine is called without the platform's launcher. Test classpaths rarely include one, and a launcher
+ * works only with engines of the same version.
  */
 final class PlatformEngine implements TestFramework {
     /** The engines that only run the tests of other frameworks. */
     private static final Set<String> INDIRECT = Set.of(
             "heddle", "heddle-scenarios", "junit-vintage", "junit-platform-suite", "scalatest", "specs2", "testng");
 
-    /** The number of segments that the id of a test class has: the engine and the class. */
+    /** The number of segments in a test class's id: the engine and the class. */
     private static final int CLASS_SEGMENTS = 2;
 
-    /** The segment of an id that has the number of an invocation or of a dynamic test. */
+    /** The id segment that holds the number of an invocation or dynamic test. */
     private static final Pattern INVOCATION = Pattern.compile("#\\d+");
 
-    /** The type of the segment that has the index of an iteration in Spock, from 0. */
+    /** The type of the segment that holds the 0-based index of a Spock iteration. */
     private static final String ITERATION = "iteration";
 
     private final TestEngine engine;
@@ -66,7 +66,8 @@ final class PlatformEngine implements TestFramework {
                     all.add(new PlatformEngine(engine, requests));
                 }
             } catch (ServiceConfigurationError e) {
-                // Heddle's engine, and those on Heddle's classpath, implement the interface of another class loader.
+                // Heddle's engine, and those on Heddle's classpath, implement the interface as loaded by another class
+                // loader.
                 if (!String.valueOf(e.getMessage()).contains("not a subtype")) {
                     throw e;
                 }
@@ -107,11 +108,11 @@ final class PlatformEngine implements TestFramework {
     }
 
     /**
-     * The names of the tests of a class.
+     * The names of the tests in a class.
      *
-     * @param declared the names of the methods, by the last segments of their ids. Builds select tests by these names,
-     *     whereas an id may have a generated name, such as {@code $spock_feature_0_0}.
-     * @param overloaded the names that several methods have. Their parameters are added, as in {@code adds[int]}.
+     * @param declared the method names, keyed by the last segments of their ids. Builds select tests by these names,
+     *     whereas an id may contain a generated name, such as {@code $spock_feature_0_0}.
+     * @param overloaded the names that several methods share. Their parameters are added, as in {@code adds[int]}.
      */
     private record Names(Map<UniqueId.Segment, String> declared, Set<String> overloaded) {
         static Names in(TestDescriptor root) {
@@ -132,7 +133,7 @@ final class PlatformEngine implements TestFramework {
             int first = Math.min(CLASS_SEGMENTS, segments.size() - 1);
             for (UniqueId.Segment segment : segments.subList(first, segments.size())) {
                 String value = segment.getValue();
-                // The name of a method in Kotlin may have parentheses too, so only the last pair has the parameters.
+                // A Kotlin method name may also contain parentheses, so only the last pair holds the parameters.
                 int open = value.endsWith(")") ? value.lastIndexOf('(') : -1;
                 String own = declared.getOrDefault(segment, open < 0 ? value : value.substring(0, open));
                 String parameters = open < 0 ? value : value.substring(open + 1, value.length() - 1);

@@ -25,11 +25,11 @@ import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /**
- * Creates the requests to an engine of the JUnit Platform. Most versions have added methods or parameters to them, so
+ * Creates requests for a JUnit Platform engine. Most versions have added methods or parameters to them, so
  * this class uses proxies and reflection.
  */
 final class PlatformRequests {
-    /** The settings that override the user's: the tests of a class run one after the other. */
+    /** The settings that override the user's: the tests in a class run sequentially. */
     private static final Map<String, String> FIXED = Map.of("junit.jupiter.execution.parallel.enabled", "false");
 
     private final ClassLoader loader;

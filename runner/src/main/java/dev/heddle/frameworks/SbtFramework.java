@@ -59,7 +59,7 @@ final class SbtFramework implements TestFramework {
         try {
             Class<?> base = Class.forName(subclass.superclassName(), false, loader);
             if (subclass.isModule()) {
-                // An object of Scala is an instance of a second class, whose name ends with a dollar sign.
+                // A Scala object is an instance of a second class, whose name ends with a dollar sign.
                 return base.isAssignableFrom(Class.forName(type.getName() + "$", false, loader));
             }
             return base.isAssignableFrom(type) && (!subclass.requireNoArgConstructor()
@@ -73,7 +73,7 @@ final class SbtFramework implements TestFramework {
         return Stream.of(type.getAnnotations()).anyMatch(one -> one.annotationType().getName().equals(annotation));
     }
 
-    /** Asks a suite of ScalaTest for its tests, which sbt's interface cannot do. */
+    /** Asks a ScalaTest suite for its tests, which sbt's interface cannot do. */
     @Override
     public void list(Class<?> type, TestProgress progress) {
         try {
@@ -82,7 +82,7 @@ final class SbtFramework implements TestFramework {
             ((String) collection.getMethod("mkString", String.class).invoke(names, "\n")).lines()
                     .forEach(progress::planned);
         } catch (ReflectiveOperationException unknown) {
-            // The tests stay unknown, and a failure counts for the whole class.
+            // The tests remain unknown, and a failure is attributed to the whole class.
         }
     }
 

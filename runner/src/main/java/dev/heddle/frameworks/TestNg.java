@@ -28,7 +28,7 @@ import org.testng.annotations.Factory;
 import org.testng.annotations.Test;
 import org.testng.internal.TestResult;
 
-/** TestNG 6 and 7. Each class runs as a suite of its own. */
+/** TestNG 6 and 7. Each class runs as a separate suite. */
 final class TestNg implements TestFramework {
     @Override
     public boolean hasTests(Class<?> type) {
@@ -65,7 +65,7 @@ final class TestNg implements TestFramework {
         }
     }
 
-    /** Keeps the selected methods, and the methods without which TestNG would not run them. */
+    /** Keeps the selected methods, and the methods that TestNG requires in order to run them. */
     private record Planner(TestSelection selection, TestProgress progress) implements IMethodInterceptor {
         @Override
         public List<IMethodInstance> intercept(List<IMethodInstance> instances, ITestContext context) {
@@ -91,23 +91,23 @@ final class TestNg implements TestFramework {
                             .anyMatch(pattern -> Stream.of(other.getGroups()).anyMatch(one -> one.matches(pattern)));
         }
 
-        /** Returns true if a pattern fits a method. Its class may differ, because a subclass may override it. */
+        /** Returns true if a pattern matches a method. Its class may differ, because a subclass may override it. */
         private static boolean names(String pattern, ITestNGMethod method) {
             return pattern.endsWith("." + method.getMethodName())
                     || (method.getRealClass().getName() + "." + method.getMethodName()).matches(pattern);
         }
     }
 
-    /** The listener that reports results. It is synchronized, because a class can ask for a pool of threads. */
+    /** The listener that reports results. It is synchronized, because a class can request a thread pool. */
     private static final class Reporter extends TestListenerAdapter {
-        /** True from version 7 on. */
+        /** True for version 7 and later. */
         private static final boolean IS_VERSION_7 =
                 Stream.of(ITestNGMethod.class.getMethods()).anyMatch(method -> method.getName().equals("isDataDriven"));
 
         private final TestProgress progress;
         private final Map<ITestResult, String> names = new IdentityHashMap<>();
 
-        /** The number of repetitions so far, by the name of their row. */
+        /** The number of repetitions so far, by row name. */
         private final Map<String, Integer> repetitions = new HashMap<>();
 
         Reporter(TestProgress progress) {
@@ -123,7 +123,7 @@ final class TestNg implements TestFramework {
             });
         }
 
-        /** Returns the method's name, with the number of its data provider's row. Rows may start in any order. */
+        /** Returns the method's name, with its data provider row number. Rows may start in any order. */
         private static String row(ITestResult result) {
             String method = result.getMethod().getMethodName();
             return IS_VERSION_7 && result.getMethod().isDataDriven() && result instanceof TestResult numbered
@@ -162,7 +162,7 @@ final class TestNg implements TestFramework {
         @Override
         public synchronized void onTestSkipped(ITestResult result) {
             if (IS_VERSION_7 && result.wasRetried()) {
-                // Only the last attempt counts, so the next attempt gets the number of this one.
+                // Only the last attempt counts, so the next attempt reuses this attempt's number.
                 repetitions.computeIfPresent(row(result), (row, count) -> count - 1);
             } else {
                 progress.finished(name(result), hasBrokenProvider(result) ? Status.FAILED : Status.SKIPPED,
@@ -171,8 +171,8 @@ final class TestNg implements TestFramework {
         }
 
         /**
-         * Returns true if a test was skipped because its data provider threw. A skip for a failed dependency has a
-         * plain {@code Throwable}.
+         * Returns true if a test was skipped because its data provider threw. A skip caused by a failed dependency has
+         * a plain {@code Throwable}.
          */
         private static boolean hasBrokenProvider(ITestResult result) {
             Throwable thrown = result.getThrowable();

@@ -29,7 +29,7 @@ final class Installations {
     private final Installation own;
     private final Map<List<Object>, Installation> programs = new HashMap<>();
 
-    /** @param plugin the plug-in of the scenario's classpath */
+    /** @param plugin the plug-in for the scenario's classpath */
     Installations(DefinedScenario scenario, Plugin plugin) {
         this.scenario = scenario;
         addresses = plugin.addresses();

@@ -6,17 +6,17 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.system.property.DefinedProperty;
 import java.util.List;
 
-/** The bridge from the engine's {@link Invariant}s, which are not stable, to the properties of the API. */
+/** The bridge from the engine's {@link Invariant}s, which are not stable, to the API's properties. */
 public final class Invariants {
 
     private Invariants() {}
 
-    /** Returns invariants as the arguments of {@link Scenario#check}. */
+    /** Returns invariants as arguments for {@link Scenario#check}. */
     public static Property[] properties(Invariant... invariants) {
         return properties(List.of(invariants));
     }
 
-    /** Returns invariants as the arguments of {@link Scenario#check}. */
+    /** Returns invariants as arguments for {@link Scenario#check}. */
     public static Property[] properties(List<Invariant> invariants) {
         return invariants.stream().map(DefinedProperty::of).toArray(Property[]::new);
     }

@@ -12,10 +12,10 @@ import dev.heddle.system.process.ProcessPlugin;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.util.function.Function;
 
-/** An actor library, as a plug-in of the processes under test. The defaults describe processes without one. */
+/** An actor library, as a plug-in for the processes under test. The defaults describe processes without one. */
 public interface Plugin {
 
-    /** Returns the plug-in for the actor library of a classpath, or one that adds nothing if there is no library. */
+    /** Returns the plug-in for the actor library on a classpath, or a no-op plug-in if there is no library. */
     static Plugin of(TargetClassPath classes) {
         return classes.adapter("ActorPlugin").map(Plugin::create).orElse(new Plugin() {});
     }
@@ -43,8 +43,8 @@ public interface Plugin {
     }
 
     /**
-     * Adds the library's invariants to a scenario of processes. Returns the function that creates the state which the
-     * processes of one class loader share.
+     * Adds the library's invariants to a process-based scenario. Returns the function that creates the state shared by
+     * all processes with the same class loader.
      *
      * @throws IllegalArgumentException if the library's settings are invalid
      */

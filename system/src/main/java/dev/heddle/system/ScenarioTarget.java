@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A scenario as a target of the engine. */
+/** A scenario as an engine target. */
 final class ScenarioTarget implements Target {
     private final Definition definition;
     private final Commands commands;

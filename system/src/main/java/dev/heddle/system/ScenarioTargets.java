@@ -36,9 +36,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A factory of targets from a user's method that returns a {@link Scenario}.
+ * A factory that creates targets from a user's method that returns a {@link Scenario}.
  *
- * <p>Each failure of the scenario is an {@link IllegalArgumentException} with a message of one line.
+ * <p>Any scenario error is reported as an {@link IllegalArgumentException} with a one-line message.
  */
 public final class ScenarioTargets implements TargetFactory {
     private final Class<?> type;
@@ -52,7 +52,7 @@ public final class ScenarioTargets implements TargetFactory {
     }
 
     /**
-     * Finds the scenario of a class.
+     * Finds the scenario in a class.
      *
      * @param method the name of the method that returns it, or an empty string if there is only one
      */
@@ -102,7 +102,7 @@ public final class ScenarioTargets implements TargetFactory {
             try {
                 SimulatedJvm.define(new StaticState(), type.getClassLoader(), () -> define(setup));
             } catch (IllegalArgumentException refused) {
-                // The scenario refuses this setup. The error is reported when the target is created.
+                // The scenario rejects this setup. The error is reported when the target is created.
             }
             declared = setup;
         }
@@ -121,7 +121,7 @@ public final class ScenarioTargets implements TargetFactory {
         Definition definition = PropertyCompiler.define(ScenarioSpec.ofMethod(() -> define(setup)));
         Target target = new ScenarioTarget(new DefinedScenario(definition, type.getClassLoader(), statics), plugin);
         WorldOptions.checkNames(target.nodes());
-        // Refuses an invalid weight, share or clock skew.
+        // Rejects an invalid weight, fraction or clock skew.
         target.preferences();
         checkInvariants(definition);
         return target;

@@ -7,7 +7,7 @@ import dev.heddle.system.command.ClientCommands;
 import dev.heddle.system.command.SeededSource;
 import dev.heddle.system.reflection.Hooks;
 
-/** A scenario's commands as a workload of the engine. */
+/** A scenario's commands as an engine workload. */
 record ScenarioWorkload(Commands commands, ClientCommands clients) implements Workload {
     @Override
     public Draw next(int count, Rng rng) {

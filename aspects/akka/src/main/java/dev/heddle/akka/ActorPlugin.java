@@ -20,7 +20,7 @@ import dev.heddle.system.scenario.DefinedScenario;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Akka as the plug-in of scenarios and tests. It is loaded by its name, through the loader of the Akka under test. */
+/** The Akka plug-in for scenarios and tests. It is loaded by name, through the class loader of the Akka under test. */
 public final class ActorPlugin implements Plugin {
 
     @Override

@@ -6,7 +6,7 @@ import dev.heddle.libraries.ConfigCache;
 import dev.heddle.loading.Advises;
 import java.util.concurrent.Callable;
 
-/** Advice on the static state of Typesafe Config, and on work that each start of a process repeats. */
+/** Advice on the static state of Typesafe Config, and on work that is repeated at every process start. */
 public aspect ConfigCalls {
 
     @Advises(value = "com.typesafe.config.impl.ConfigImpl", method = "systemPropertiesAsConfig")
@@ -27,7 +27,7 @@ public aspect ConfigCalls {
     }
 
     /**
-     * Skips the check of an object against itself. Each actor system checks all its settings against the defaults,
+     * Skips checking an object against itself. Each actor system checks all its settings against the defaults,
      * although most of them are the defaults.
      */
     @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "checkValidObject", optional = true)
@@ -38,7 +38,7 @@ public aspect ConfigCalls {
         }
     }
 
-    /** A part of a configuration that remembers its hash code. */
+    /** A configuration subtree that caches its hash code. */
     public interface Hashed {}
 
     declare parents : com.typesafe.config.impl.SimpleConfigObject implements Hashed;
@@ -46,7 +46,7 @@ public aspect ConfigCalls {
     private transient int Hashed.hash;
 
     /**
-     * Caches the hash code. Listing the settings in a part of a configuration hashes everything below that part, which
+     * Caches the hash code. Listing the settings in a subtree hashes the whole subtree, which
      * never changes.
      */
     @Advises(value = "com.typesafe.config.impl.SimpleConfigObject", method = "hashCode", optional = true)
@@ -58,8 +58,8 @@ public aspect ConfigCalls {
     }
 
     /**
-     * Skips the merge of an object with itself. Each actor system merges its settings with the defaults, which they
-     * contain already.
+     * Skips merging an object with itself. Each actor system merges its settings with the defaults, which they
+     * already contain.
      */
     @Advises(value = "com.typesafe.config.impl.SimpleConfigObject", method = "mergedWithObject", optional = true)
     Object around(ConfigObject own, Object fallback) :

@@ -6,7 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 
-/** Advice that leads a node's connections to the shared H2, and puts the network between them. */
+/** Advice that redirects a node's connections to the shared H2 database, through the simulated network. */
 public aspect JdbcCalls {
 
     @Advises(value = "org.h2.Driver", method = "connect")
@@ -23,7 +23,7 @@ public aspect JdbcCalls {
         return H2Server.hasDatabase(url) ? H2Server.connect(url) : proceed(source);
     }
 
-    /** Gives the shared database a clock of its own. Its code runs on the calling node, whose clock may be skewed. */
+    /** Gives the shared database its own clock. Its code runs on the calling node, whose clock may be skewed. */
     @Advises(value = {"org.h2.engine.SessionLocal", "org.h2.util.DateTimeUtils"}, method = "currentTimestamp",
             optional = true)
     Instant around() : call(Instant Instant.now())

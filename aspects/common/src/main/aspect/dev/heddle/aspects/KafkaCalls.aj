@@ -2,7 +2,7 @@ package dev.heddle.aspects;
 
 import dev.heddle.loading.Advises;
 
-/** Advice for Kafka's client 3.8.0, which asks native code for three constants even if it never compresses. */
+/** Advice for Kafka client 3.8.0, which reads three constants from native code even if it never compresses. */
 public aspect KafkaCalls {
 
     @Advises(value = "org.apache.kafka.common.compress.ZstdCompression", method = {}, optional = true)

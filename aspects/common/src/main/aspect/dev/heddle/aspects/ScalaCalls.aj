@@ -6,7 +6,7 @@ import dev.heddle.libraries.ScalaFutures;
 import dev.heddle.loading.Advises;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Advice that gives each process its own global execution context, and notices the exceptions that futures lose. */
+/** Advice that gives each process its own global execution context, and detects exceptions that futures swallow. */
 public aspect ScalaCalls {
     private static final String PROMISE = "scala.concurrent.impl.Promise$DefaultPromise";
     /** A future that a callback completes. Scala 2.12 has no such class. */

@@ -3,10 +3,10 @@ package dev.heddle.aspects;
 import dev.heddle.libraries.Slf4jLoggers;
 import dev.heddle.loading.Advises;
 
-/** Advice that adds the log of SLF4J to the record of the execution instead of printing it. */
+/** Advice that adds SLF4J output to the execution record instead of printing it. */
 public aspect Slf4jCalls {
 
-    /** Replaces the factory of all loggers. The application's own backend starts only in processes and tests. */
+    /** Replaces the logger factory. The application's own backend starts only in processes and tests. */
     @Advises(value = "org.slf4j.LoggerFactory", method = "getILoggerFactory")
     Object around() : execution(* org.slf4j.LoggerFactory.getILoggerFactory()) {
         return Slf4jLoggers.usesBackend()

@@ -4,7 +4,7 @@ import dev.heddle.libraries.StubbedEnvironment;
 import dev.heddle.loading.Advises;
 import java.util.Set;
 
-/** Advice for System Stubs, which would redefine a class of the real JVM to change the environment of a test. */
+/** Advice for System Stubs, which would redefine a class in the real JVM to change a test's environment. */
 public aspect SystemStubsCalls {
     private static final String MOCKER = "uk.org.webcompere.systemstubs.environment.EnvironmentVariableMocker";
 

@@ -5,7 +5,7 @@ import dev.heddle.libraries.testcontainers.DockerStub;
 import dev.heddle.loading.Advises;
 
 /**
- * Advice that lets Testcontainers start Heddle's servers instead of asking Docker. It is optional, so that an unknown
+ * Advice that lets Testcontainers start Heddle's servers instead of calling Docker. It is optional, so that an unknown
  * version affects only the tests that use a container.
  */
 public aspect TestcontainersCalls {

@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A replacement for the cache of Typesafe Config, which holds one configuration for the whole JVM. This cache is keyed
+ * A replacement for Typesafe Config's cache, which holds one configuration for the whole JVM. This cache is keyed
  * by the system properties and the environment, which differ between processes.
  * A cache is needed because parsing Akka's defaults takes longer than an execution.
  */
@@ -42,8 +42,7 @@ public final class ConfigCache {
     /**
      * Returns the environment variables of the calling thread's process.
      *
-     * @param overrides true to return only the settings that the variables with the prefix {@code CONFIG_FORCE_}
-     *     override
+     * @param overrides true to return only the settings overridden by {@code CONFIG_FORCE_} variables
      */
     public static ConfigObject environment(boolean overrides) {
         String loader = overrides ? "loadEnvVariablesOverrides" : "loadEnvVariables";

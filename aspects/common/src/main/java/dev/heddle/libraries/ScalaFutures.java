@@ -10,14 +10,14 @@ import scala.PartialFunction;
 import scala.util.Failure;
 import scala.util.Success;
 
-/** The ways in which an application reads the exception of a Scala future; see {@link FutureCalls}. */
+/** The hooks that detect when an application reads a Scala future's exception; see {@link FutureCalls}. */
 public final class ScalaFutures {
-    /** Scala's codes for the callbacks that get a failure: transform(With), onComplete and recover(With). */
+    /** Scala's codes for the callbacks that receive a failure: transform(With), onComplete and recover(With). */
     private static final Set<Integer> HANDLERS = Set.of(3, 4, 6, 7, 8);
 
     private ScalaFutures() {}
 
-    /** Records a read if a callback gets a failure. Others, such as {@code map}, only pass it on. */
+    /** Records a read if a callback receives a failure. Others, such as {@code map}, only propagate it. */
     public static void beforeCallback(Object callback, Object result) {
         if (result instanceof Failure && HANDLERS.contains((Integer) Internals.read(callback, "_xform"))) {
             FutureCalls.beforeFailureIsRead();
@@ -31,7 +31,7 @@ public final class ScalaFutures {
         }
     }
 
-    /** Records an exception that was thrown within a future of Scala 2.12. */
+    /** Records an exception that was thrown within a Scala 2.12 future. */
     public static void beforeOldPromiseCompletes(Object result) {
         if (result instanceof Failure<?> failure && Stream.of(failure.exception().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().equals("scala.concurrent.impl.CallbackRunnable"))) {
@@ -47,8 +47,8 @@ public final class ScalaFutures {
     }
 
     /**
-     * Tells the callbacks of Scala 2.12 apart by the function that they capture. The package {@code impl} only wraps
-     * another callback; {@code recover} captures a partial function, and {@code map} a total one.
+     * Distinguishes Scala 2.12 callbacks by the function that they capture. A callback from the {@code impl} package
+     * only wraps another callback; {@code recover} captures a partial function, and {@code map} a total one.
      */
     private static boolean handlesFailures(Object callback) {
         String name = callback.getClass().getName();

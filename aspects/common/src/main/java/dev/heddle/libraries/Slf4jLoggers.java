@@ -15,9 +15,9 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Loggers of SLF4J that add their lines to the log of the running execution.
+ * SLF4J loggers that write to the running execution's log.
  *
- * <p>They are proxies, because the application brings its own SLF4J, of version 1.7 or 2. Their level is always
+ * <p>They are proxies, because the application brings its own SLF4J (1.7 or 2). Their level is always
  * {@code INFO}. If the level depended on whether a log is recorded, a replay could differ from the original execution.
  */
 public final class Slf4jLoggers {
@@ -32,7 +32,7 @@ public final class Slf4jLoggers {
 
     /**
      * Returns true if the calling code logs to the application's own backend, which each process starts for itself.
-     * Nodes that share a JVM do without it, because its start would take longer than a whole execution.
+     * Nodes that share a JVM skip the backend, because starting it would take longer than a whole execution.
      */
     public static boolean usesBackend() {
         Carrier carrier = Carrier.current();
@@ -40,12 +40,12 @@ public final class Slf4jLoggers {
                 && (carrier == null || !carrier.runsSharedInitializer() && carrier.process().environment() != null);
     }
 
-    /** Returns the {@code ILoggerFactory} for the SLF4J that has this {@code LoggerFactory}. */
+    /** Returns the {@code ILoggerFactory} for the copy of SLF4J that contains this {@code LoggerFactory}. */
     public static Object factory(Class<?> loggerFactory) {
         return FACTORIES.get(loggerFactory);
     }
 
-    /** Returns the {@code SLF4JServiceProvider} for the SLF4J 2 that has this {@code LoggerFactory}. */
+    /** Returns the {@code SLF4JServiceProvider} for the copy of SLF4J 2 that contains this {@code LoggerFactory}. */
     public static Object provider(Class<?> loggerFactory) {
         ClassLoader loader = loggerFactory.getClassLoader();
         return proxy(loader, "org.slf4j.spi.SLF4JServiceProvider", "Heddle",
@@ -105,7 +105,7 @@ public final class Slf4jLoggers {
     }
 
     private static FormattingTuple format(Method method, Object[] arguments) {
-        // The text is the first parameter, or follows a marker; the last parameter may be an array.
+        // The message is the first parameter, or follows a marker; the last parameter may be an array.
         int text = method.getParameterTypes()[0] == String.class ? 0 : 1;
         Object last = arguments[arguments.length - 1];
         Object[] values = method.isVarArgs()

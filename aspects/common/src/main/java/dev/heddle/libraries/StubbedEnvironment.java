@@ -10,7 +10,7 @@ import java.util.Set;
 public final class StubbedEnvironment {
     private StubbedEnvironment() {}
 
-    /** Completes a map with the current variables, and makes it the environment. The test may go on changing it. */
+    /** Fills in a map with the current variables, and makes it the environment. The test may continue to modify it. */
     @SuppressWarnings("unchecked")
     public static void push(Object map, Set<?> removed) {
         Map<String, String> variables = (Map<String, String>) map;
@@ -25,7 +25,7 @@ public final class StubbedEnvironment {
         return stack().removeIf(variables -> variables == map);
     }
 
-    /** Returns true if the original environment is back. */
+    /** Returns true if the original environment has been restored. */
     public static boolean pop() {
         stack().poll();
         return stack().isEmpty();

@@ -19,7 +19,7 @@ final class PlainRing implements RateProbe {
             "akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off",
             "akka.actor.default-dispatcher.executor = \"" + InlineExecutor.class.getName() + "\"",
             "akka.actor.internal-dispatcher.executor = \"" + InlineExecutor.class.getName() + "\"");
-    /** The number of mailboxes that run between two readings of the clock. */
+    /** The number of mailboxes that run between clock reads. */
     private static final int BATCH = 64;
 
     private final ArrayDeque<Runnable> queue = InlineExecutor.ofThisThread();

@@ -10,7 +10,7 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Strategies;
 import java.util.stream.Collectors;
 
-/** A probe that counts the deliveries of a whole search on the Raft. */
+/** A probe that counts the deliveries in a whole search of the Raft target. */
 final class SearchProbe implements RateProbe {
     private final int jobs;
     private long seed;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Measures the time from the start of a process to its first delivery. */
+/** A probe that measures the time from process start to the first delivery. */
 final class StartProbe {
     /** Printed by the child process after its first delivery. */
     private static final String DELIVERED = "delivered";

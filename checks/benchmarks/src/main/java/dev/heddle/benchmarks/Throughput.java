@@ -16,7 +16,7 @@ import dev.heddle.runner.TargetSource;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The throughputs that are reported, each with its workload. */
+/** The reported throughput metrics, each with its workload. */
 enum Throughput {
     PLAIN("plainAkkaInlineDeliveriesPerSecond", "deliveries/s, plain Akka on one thread (trivial actor)"),
     CONTROLLED("controlledDeliveriesPerSecond", "deliveries/s under control (trivial actor)"),
@@ -56,7 +56,7 @@ enum Throughput {
         try (ExecutionProbe original =
                 new ExecutionProbe(target, options.withMaxDeliveries(deliveries), Unit.DELIVERIES)) {
             while (original.one() < deliveries) {
-                // Runs executions until one reaches the maximal length.
+                // Runs executions until one reaches the maximum length.
             }
             schedule = new Schedule(Header.of("raft", NODES, original.lastSeed()), original.lastEvents());
         }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** A library on which the programs run. The build translates the programs for Akka into a package for Pekko. */
+/** A library on which the programs run. The build translates the Akka programs into a Pekko package. */
 enum ActorLibrary {
     AKKA,
     PEKKO;
@@ -19,7 +19,7 @@ enum ActorLibrary {
     /** The directory of this module. */
     static final Path MODULE = classes().getParent().getParent();
 
-    /** Returns the name of the library's package of programs, and of its directory of jars. */
+    /** Returns the name of the library's program package and jar directory. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -28,13 +28,13 @@ enum ActorLibrary {
         return ActorLibrary.class.getPackageName() + "." + id();
     }
 
-    /** Returns the programs and the library, in the notation of the {@code java} command. */
+    /** Returns the classpath of the programs and the library, formatted for the {@code java} command. */
     String classPath() {
         return String.join(File.pathSeparator,
                 classes().toString(), classes().resolveSibling(id()) + "/*", classes().resolveSibling("lib") + "/*");
     }
 
-    /** Returns the programs whose name contains a word, in the order of their names. */
+    /** Returns the programs whose name contains the given word, sorted by name. */
     List<ProgramMethod> programs(String word) {
         return Stream.of("patterns", "semantics")
                 .flatMap(group -> classNames(packageName() + "." + group).stream())

@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The mark of a program: a static method that takes a {@code Host} and returns an outcome.
+ * An annotation that marks a program: a static method that takes a {@code Host} and returns an outcome.
  *
  * <p>Each node calls the method once, on a thread that may block. One node returns the outcome; all other nodes return
  * null, and their actors keep running.
@@ -26,7 +26,7 @@ public @interface Allows {
     /** Returns true if the program leaves an exception uncaught on purpose, for example to see an actor restart. */
     boolean throwsOnPurpose() default false;
 
-    /** Returns true if the program has a data race on purpose, to see its outcomes. */
+    /** Returns true if the program has a data race on purpose, to observe its outcomes. */
     boolean racesOnPurpose() default false;
 
     /** Returns true if the program terminates its actor system or uses its TCP, so that it cannot run in an actor. */

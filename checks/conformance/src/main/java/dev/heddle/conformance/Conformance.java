@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The command {@code checks/conformance/run}. Exits with 1 if any program is wrong, and with 2 for bad arguments. */
+/**
+ * The command {@code checks/conformance/run}. Exits with 1 if any program fails its check, and with 2 for bad
+ * arguments.
+ */
 public final class Conformance {
     private static final String USAGE = """
             usage: checks/conformance/run real|heddle [WORD] [OPTION...]
@@ -79,7 +82,7 @@ public final class Conformance {
         }
     }
 
-    /** Judges the programs of a command, and prints each result as soon as it is known. */
+    /** Checks the programs selected by a command, and prints each result as soon as it is known. */
     private static List<Judgement> judgeAll(Command command, Function<ProgramMethod, Judgement> judge) {
         List<Judgement> judgements = new ArrayList<>();
         long startNanos = System.nanoTime();

@@ -20,10 +20,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Runs programs in Heddle, with the executions that {@code heddle fuzz --seed 1} would run. */
+/** A runner for programs under Heddle, with the executions that {@code heddle fuzz --seed 1} would run. */
 final class HeddleRunner implements AutoCloseable {
     private static final long SEED = 1;
-    /** The number of executions after which the search for the remaining outcomes of a program ends. */
+    /** The maximum number of executions spent searching for a program's remaining outcomes. */
     private static final int MAX_EXECUTIONS = 500;
 
     private final ActorLibrary library;
@@ -34,7 +34,7 @@ final class HeddleRunner implements AutoCloseable {
     private final String remoting;
 
     /**
-     * @param minExecutions the least number of executions of each program; 0 for the default
+     * @param minExecutions the minimum number of executions of each program; 0 for the default
      * @param artery true to run Artery on the simulated TCP, in place of Heddle's transport
      */
     HeddleRunner(ActorLibrary library, int minExecutions, boolean artery) {
@@ -48,7 +48,7 @@ final class HeddleRunner implements AutoCloseable {
 
     /**
      * Runs a program many times, and requires the outcomes that were observed without Heddle. Violations,
-     * rejections and errors of Heddle count as forbidden outcomes.
+     * unsupported behavior and Heddle errors count as forbidden outcomes.
      *
      * @param inActor true to start the program from an actor of {@code Scenario.of}, false to start it from the main
      *     method of {@code Scenario.processes}
@@ -81,7 +81,10 @@ final class HeddleRunner implements AutoCloseable {
                 + (program.declaration().throwsOnPurpose() ? " --invariant " + ReportedOutcome.ALLOWED : "");
     }
 
-    /** Returns few executions for a pattern, which works or does not, and more for a claim about all orders. */
+    /**
+     * Returns a small execution count for a pattern, which either works or fails, and a larger one for a claim about
+     * all interleavings.
+     */
     private int minExecutions(ProgramMethod program) {
         if (minExecutions > 0) {
             return minExecutions;
@@ -116,7 +119,9 @@ final class HeddleRunner implements AutoCloseable {
         source.close();
     }
 
-    /** Counts the outcome of each execution, and hands out executions until the program is judged. */
+    /**
+     * A queue that counts each execution's outcome and hands out executions until there is a verdict on the program.
+     */
     private static final class Executions implements ExecutionQueue {
         private final Judgement judgement;
         private final OutcomeCounts counts;

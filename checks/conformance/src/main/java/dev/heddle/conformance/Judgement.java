@@ -12,7 +12,7 @@ record Judgement(ProgramMethod program, OutcomeCounts counts, List<String> requi
         return counts.forbiddenBy(program).isEmpty() && counts.missing(required).isEmpty();
     }
 
-    /** Returns a line with the counts of the allowed outcomes, and a further line for each fault. */
+    /** Returns a line with the counts of the allowed outcomes, and an extra line for each problem. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(ok() ? "OK    " : "WRONG ");

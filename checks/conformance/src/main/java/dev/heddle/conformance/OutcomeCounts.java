@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The number of runs of one program that had each outcome. Safe for several threads. */
+/** The number of runs of one program that produced each outcome. Thread-safe. */
 final class OutcomeCounts {
     private final SortedMap<String, Integer> counts = new TreeMap<>();
 
@@ -27,7 +27,7 @@ final class OutcomeCounts {
         return List.copyOf(counts.keySet());
     }
 
-    /** Returns those of the wanted outcomes that have not occurred. */
+    /** Returns the expected outcomes that have not occurred. */
     List<String> missing(Collection<String> wanted) {
         return wanted.stream().filter(outcome -> count(outcome) == 0).toList();
     }

@@ -4,9 +4,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 
-/** A method that is marked as a {@link Allows}. */
+/** A method annotated with {@link Allows}. */
 public record ProgramMethod(Method method) {
-    /** Returns the program with a {@link #name} from a package. */
+    /** Returns the program with the given {@link #name} from a package. */
     public static ProgramMethod named(String packageName, String name) {
         String type = packageName + "." + name.replaceFirst("\\.\\w+$", "");
         return in(type).stream().filter(program -> program.name().equals(name)).findFirst()
@@ -24,7 +24,7 @@ public record ProgramMethod(Method method) {
         }
     }
 
-    /** Returns a name such as {@code semantics.Mailboxes.bounded}, which is equal for Akka and Pekko. */
+    /** Returns a name such as {@code semantics.Mailboxes.bounded}, which is the same for Akka and Pekko. */
     public String name() {
         return group() + "." + subject() + "." + method.getName();
     }
@@ -42,7 +42,7 @@ public record ProgramMethod(Method method) {
         return method.getAnnotation(Allows.class);
     }
 
-    /** Returns the outcomes that the real runtime allows. */
+    /** Returns the outcomes that are possible without Heddle. */
     public List<String> allowed() {
         return List.of(declaration().value());
     }
@@ -60,7 +60,7 @@ public record ProgramMethod(Method method) {
             return outcome == null ? null : outcome.toString();
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof Error error && !(error instanceof AssertionError)) {
-                // Heddle ends threads with an Error.
+                // Heddle terminates threads with an Error.
                 throw error;
             }
             return "threw " + e.getCause();

@@ -10,13 +10,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Runs programs without Heddle, without Heddle. */
+/** A runner for programs on a normal JVM, without Heddle. */
 final class RealRunner {
-    /** Most programs wait for most of their time. Runs that compete for the cores also show more orders. */
+    /** Most programs spend most of their time waiting. Runs that compete for cores also produce more interleavings. */
     private static final int PARALLEL_RUNS = 3;
     private static final int MIN_RUNS = 6;
     private static final Duration MIN_TIME = Duration.ofSeconds(1);
-    /** The time after which the search for the remaining outcomes of a program ends. */
+    /** The maximum time spent searching for a program's remaining outcomes. */
     private static final Duration MAX_TIME = Duration.ofSeconds(30);
 
     private final Method runOnce;
@@ -25,7 +25,7 @@ final class RealRunner {
 
     /**
      * @param inActor true to start the programs from an actor, false to start them from a thread
-     * @param minRuns the least number of runs of each program; 0 for the default
+     * @param minRuns the minimum number of runs of each program; 0 for the default
      */
     RealRunner(ActorLibrary library, boolean inActor, int minRuns) throws ReflectiveOperationException {
         runOnce = Class.forName(library.packageName() + ".RealRun")

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The counts of the real runtime of one library, as they are kept in the directory {@code observed}. */
+/** The outcome counts for one library without Heddle, as stored in the {@code observed} directory. */
 final class RecordedCounts {
     private static final String SEPARATOR = " | ";
     private static final String HEADER = "# program | runs | outcome; written by checks/conformance/run real --record";
@@ -45,7 +45,7 @@ final class RecordedCounts {
         byProgram.put(program.name(), counts);
     }
 
-    /** Writes the counts of these programs, and so drops those of programs that were removed. */
+    /** Writes the counts of these programs, dropping those of removed programs. */
     void save(List<ProgramMethod> programs) throws IOException {
         List<String> lines = new ArrayList<>(List.of(HEADER));
         for (ProgramMethod program : programs) {

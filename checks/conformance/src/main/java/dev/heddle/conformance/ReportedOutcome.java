@@ -6,7 +6,7 @@ import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The outcome of the current execution in Heddle. It reaches the engine as the text of a violation. */
+/** The outcome of the current execution in Heddle. It reaches the engine as a violation message. */
 public final class ReportedOutcome {
     /** The invariant that a forbidden outcome violates. */
     static final String ALLOWED = "allowed-outcome";
@@ -15,7 +15,7 @@ public final class ReportedOutcome {
 
     private final AtomicReference<String> outcome = new AtomicReference<>();
 
-    /** Records the result of one node. The first result that is not null is the outcome. */
+    /** Records the result of one node. The first non-null result is the outcome. */
     public void report(String result) {
         outcome.compareAndSet(null, result);
     }

@@ -7,7 +7,7 @@ import dev.heddle.api.Scenario;
 import java.time.Duration;
 import org.testcontainers.containers.PostgreSQLContainer;
 
-/** Processes that crash. Each incarnation has a container of its own. */
+/** Processes that crash. Each incarnation has its own container. */
 @SuppressWarnings("deprecation")
 public final class CrashingShop {
     private CrashingShop() {}

@@ -10,7 +10,7 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.kafka.KafkaContainer;
 
-/** Uses that Heddle must reject. */
+/** Testcontainers usage that Heddle must report as unsupported. */
 @SuppressWarnings("deprecation")
 class NeedsDocker {
     private final PostgreSQLContainer<?> database = new PostgreSQLContainer<>("postgres:15");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/** Uses of Kafka that must pass. */
+/** Kafka tests that must pass. */
 @SuppressWarnings("deprecation")
 class WithKafka {
     @Test

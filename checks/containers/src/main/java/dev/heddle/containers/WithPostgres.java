@@ -18,7 +18,7 @@ import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.utility.DockerImageName;
 
-/** Uses of PostgreSQL that must pass. */
+/** PostgreSQL tests that must pass. */
 // Only the deprecated classes exist in both versions.
 @SuppressWarnings("deprecation")
 @Testcontainers(disabledWithoutDocker = true)
@@ -28,7 +28,7 @@ class WithPostgres {
             .withDatabaseName("shop").withInitScript("init/1-stock.sql").withNetwork(Network.newNetwork())
             .withCommand("postgres -c max_connections=42 --work-mem=5MB").withLogConsumer(frame -> {});
 
-    /** The "singleton container" of Testcontainers' manual. */
+    /** The "singleton container" pattern from the Testcontainers manual. */
     private static final class Singleton {
         static final PostgreSQLContainer<?> DATABASE = new PostgreSQLContainer<>(
                 DockerImageName.parse("example/database:1").asCompatibleSubstituteFor("postgres"));

@@ -19,7 +19,7 @@ public final class ExplanationFile {
 
     private ExplanationFile() {}
 
-    /** Asserts that the file beside a schedule has the given lines. */
+    /** Asserts that the file next to a schedule contains the given lines. */
     public static void check(Path schedule, List<String> explanation) {
         Path file = schedule.resolveSibling(schedule.getFileName().toString().replace(".schedule", ".explanation"));
         String text = String.join("\n", explanation) + "\n";
@@ -35,7 +35,7 @@ public final class ExplanationFile {
         }
     }
 
-    /** Checks the explanation in the failure of a test that has replayed a saved schedule. */
+    /** Checks the explanation in the failure of a test that replayed a saved schedule. */
     public static void check(AssertionError failure) {
         Matcher parts = FAILURE.matcher(failure.getMessage());
         if (!parts.find()) {

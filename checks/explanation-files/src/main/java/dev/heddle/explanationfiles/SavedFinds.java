@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The schedules in the directory {@code schedules} of a module. Their replays pass one class loader on to each other. */
+/** The schedules in a module's {@code schedules} directory. Successive replays reuse one class loader. */
 public final class SavedFinds implements AutoCloseable {
     private final List<Path> classPath;
     private final Queue<TargetClassPath> spare = new ConcurrentLinkedQueue<>();
@@ -30,7 +30,10 @@ public final class SavedFinds implements AutoCloseable {
         return ResolvedTarget.open(new ScenarioSource(header.target(), classPath, spare), header, "");
     }
 
-    /** Asserts that a schedule has a violation, and that its {@link ExplanationFile} is current and has some facts. */
+    /**
+     * Asserts that a schedule produces a violation, and that its {@link ExplanationFile} is up to date and contains the
+     * given facts.
+     */
     public void tells(String name, String... facts) throws IOException, ScheduleException {
         Path file = Path.of("schedules", name + ".schedule");
         Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);

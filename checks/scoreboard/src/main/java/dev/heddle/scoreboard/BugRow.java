@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A row of the scoreboard: a program with a bug, or a correct twin of such programs.
+ * A scoreboard row: a buggy program, or its correct counterpart.
  *
- * @param violations the beginnings of the failure signatures that show the bug
+ * @param violations the prefixes of the failure signatures that identify the bug
  * @param command the search, without its seed
  */
 record BugRow(Group group, String name, List<String> violations, Command command) {
@@ -23,9 +23,9 @@ record BugRow(Group group, String name, List<String> violations, Command command
     }
 
     /**
-     * A command of {@code heddle}.
+     * A {@code heddle} command.
      *
-     * @param directory the working directory, relative to the root of the repository
+     * @param directory the working directory, relative to the repository root
      * @param executions the budget
      */
     record Command(String directory, List<String> arguments, int executions) {
@@ -33,7 +33,7 @@ record BugRow(Group group, String name, List<String> violations, Command command
             return arguments.get(0).equals("test");
         }
 
-        /** Returns the classpath, or else the bundled target, which decides the libraries that are loaded. */
+        /** Returns the classpath, or else the bundled target, which determines the libraries that are loaded. */
         String libraries() {
             return arguments.stream().filter(word -> word.startsWith("--classpath=")).findFirst()
                     .orElse(arguments.get(1));
@@ -49,7 +49,7 @@ record BugRow(Group group, String name, List<String> violations, Command command
         return IntStream.rangeClosed(1, group == Group.TWIN ? 1 : SEEDS).boxed().toList();
     }
 
-    /** Returns true if a failure signature, such as {@code test-passes AssertionError@A.java:1}, shows this bug. */
+    /** Returns true if a failure signature, such as {@code test-passes AssertionError@A.java:1}, matches this bug. */
     boolean isShownBy(String signature) {
         String parts = signature.replaceAll("[ @]", ":") + ":";
         return violations.stream().anyMatch(violation -> parts.startsWith(violation + ":"));

@@ -17,7 +17,7 @@ record BugTable(List<BugRow> rows, List<String> quick) {
     private static final String QUICK = "quick";
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]*)}");
 
-    /** One search of a row. */
+    /** One search for a row. */
     record Attempt(BugRow row, int seed) {}
 
     /** @param kafka the path of heddle-kafka.jar in the checkout under test, for the variable {@code kafka} */
@@ -60,7 +60,7 @@ record BugTable(List<BugRow> rows, List<String> quick) {
                 new BugRow.Command(directory, words.subList(4, words.size()), Integer.parseInt(words.get(3))));
     }
 
-    /** Returns the searches of the named rows and groups, or all searches if there is no name. */
+    /** Returns the searches for the named rows and groups, or all searches if no names are given. */
     List<Attempt> select(List<String> names) {
         if (names.isEmpty()) {
             return attempts(rows);

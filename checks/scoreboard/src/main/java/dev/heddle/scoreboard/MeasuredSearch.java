@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A search in a process of its own, observed from outside so that any checkout can be measured. The time ends
- * when the process has saved a failure.
+ * A search in a separate process, observed from outside so that any checkout can be measured. Timing stops when the
+ * process saves a failure.
  *
- * @param root the repository that has the programs
- * @param checkout the checkout of Heddle that searches
- * @param out an empty directory for the files of the search
+ * @param root the repository that contains the programs
+ * @param checkout the Heddle checkout that runs the search
+ * @param out an empty directory for the search's output
  */
 record MeasuredSearch(Path root, Path checkout, Path out) {
     private static final long POLL_MILLIS = 50;
@@ -34,7 +34,7 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         Process process = start(row.command(), seed);
         double cpuSeconds = cpuSecondsToFailure(process);
         while (!process.waitFor(4 * POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-            // Heddle obeys an interrupt at once while it waits for the JVM that verifies the failure.
+            // Heddle responds to an interrupt immediately while it waits for the JVM that verifies the failure.
             if (interrupts && process.children().findAny().isPresent()) {
                 process.destroy();
             }
@@ -43,13 +43,16 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         return new Score(row.name(), seed, counts(row, process.exitValue(), json, signature()), cpuSeconds);
     }
 
-    /** Waits for a saved failure or the exit. Returns the CPU time of the process and its descendants until then. */
+    /**
+     * Waits until the process saves a failure or exits. Returns the CPU time that it and its descendants have used by
+     * then.
+     */
     private double cpuSecondsToFailure(Process process) throws IOException, InterruptedException {
         Map<Long, Duration> cpuByProcess = new HashMap<>();
         boolean searching = true;
         for (int poll = 1; searching; poll++) {
             searching = !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && schedule().isEmpty();
-            // Listing the descendants reads all processes of the machine, so it is not done at each poll.
+            // Listing the descendants scans all processes on the machine, so it is not done on every poll.
             Stream<ProcessHandle> descendants = !searching || poll % 20 == 0 ? process.descendants() : Stream.empty();
             Stream.concat(Stream.of(process.toHandle()), descendants)
                     .forEach(one -> one.info().totalCpuDuration().ifPresent(cpu -> cpuByProcess.put(one.pid(), cpu)));
@@ -61,7 +64,7 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         List<String> command = new ArrayList<>(List.of(checkout.resolve("heddle").toString()));
         command.addAll(search.arguments());
         command.addAll(List.of("--executions=" + search.executions(), "--seed=" + seed, "--jobs=1", "--json"));
-        // A test ends at its first failure only if it has a time limit. This one is never reached.
+        // A test stops at its first failure only if it has a time limit. This limit is never reached.
         command.addAll(List.of("--out=" + out, search.isTest() ? "--time=1000h" : "--no-minimize"));
         ProcessBuilder builder = new ProcessBuilder(command).directory(root.resolve(search.directory()).toFile());
         // The optimizing compiler would double the CPU time of these short runs, and make it vary more.
@@ -86,9 +89,9 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
     }
 
     /**
-     * Judges a search.
+     * Evaluates a search.
      *
-     * @param json the standard output, which is empty if the process has crashed
+     * @param json the standard output, which is empty if the process crashed
      * @param signature the violation in the header of the saved schedule
      */
     static Counts counts(BugRow row, int exit, String json, Optional<String> signature) throws IOException {

@@ -11,18 +11,18 @@ record Score(String name, int seed, Counts counts, double cpuSeconds) {
     static final String HEADING = "# row                    seed result  executions      steps  CPU s";
 
     enum Result {
-        /** The search has found the bug of its row. */
+        /** The search found its row's bug. */
         FOUND,
-        /** The search has used up its budget without finding the bug of its row. */
+        /** The search exhausted its budget without finding its row's bug. */
         MISSED,
-        /** The search of a correct twin has passed. */
+        /** The search passed on a correct program. */
         SILENT,
-        /** The search has reported another violation or an error, which is never acceptable. */
+        /** The search reported a different violation or an error, which is never acceptable. */
         WRONG
     }
 
     /**
-     * The part of a score that repeats exactly.
+     * The part of a score that is exactly reproducible.
      *
      * @param steps the steps of all executions, or 0 if Heddle does not report them
      */

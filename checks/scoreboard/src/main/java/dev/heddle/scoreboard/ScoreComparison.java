@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
-/** A comparison of two versions of Heddle on the searches for bugs that both have run. */
+/** A comparison of two versions of Heddle on the bug searches that both have run. */
 final class ScoreComparison {
     private static final String ROW = "%-24s %17s %17s %19s %13s %6s";
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The command {@code checks/benchmarks/run --finds}. The README of this module explains it. */
+/** The command {@code checks/benchmarks/run --finds}. See this module's README. */
 public final class Scoreboard {
     private static final String USAGE = """
             usage: checks/benchmarks/run --finds [OPTION] [quick|tuning|held-out|twin|ROW]...
@@ -97,7 +97,7 @@ public final class Scoreboard {
                 baseline());
     }
 
-    /** Saves each score at once, so that an interrupted measurement is not lost. */
+    /** Saves each score immediately, so that an interrupted measurement is not lost. */
     private void record(Path checkout, List<Attempt> attempts, Path file) throws IOException, InterruptedException {
         System.out.println(Score.HEADING);
         for (Attempt attempt : attempts) {
@@ -131,7 +131,7 @@ public final class Scoreboard {
         comparison.lost().forEach(name -> problems.add(name + " is no longer found; fix the search"));
     }
 
-    /** Measures a search without the time for rewriting its libraries, which only a first run spends. */
+    /** Measures a search, excluding the time to rewrite its libraries, which only the first run incurs. */
     private Score measureWarm(Path checkout, Attempt attempt) throws IOException, InterruptedException {
         BugRow row = attempt.row();
         if (warm.add(List.of(checkout, row.command().directory(), row.command().libraries()))) {
@@ -146,7 +146,7 @@ public final class Scoreboard {
         MeasuredSearch search = newSearch(checkout, name);
         Score score = search.run(attempt.row(), attempt.seed(), true);
         if (score.counts().executions() == 0) {
-            // On a busy machine, an interrupted process may end without its counts.
+            // On a busy machine, an interrupted process may exit without reporting its counts.
             search = newSearch(checkout, name);
             score = search.run(attempt.row(), attempt.seed(), false);
         }
@@ -167,7 +167,7 @@ public final class Scoreboard {
     }
 
     private BugTable table(Path checkout) throws IOException {
-        // The baseline has this module at its top.
+        // In the baseline, this module is at the top level.
         Path kafka = checkout.resolve(Files.exists(checkout.resolve("kafka/pom.xml")) ? "kafka" : "services/kafka");
         return BugTable.parse(Files.readString(directory.resolve("bugs.txt")),
                 kafka.resolve("target/heddle-kafka.jar").toString());

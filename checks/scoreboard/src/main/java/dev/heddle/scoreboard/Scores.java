@@ -24,14 +24,14 @@ record Scores(List<Score> all) {
                 .findFirst();
     }
 
-    /** Returns these scores with a new one, which replaces that of the same row and seed. */
+    /** Returns these scores plus a new one, which replaces any score for the same row and seed. */
     Scores with(Score added) {
         Stream<Score> others =
                 all.stream().filter(score -> !score.name().equals(added.name()) || score.seed() != added.seed());
         return new Scores(Stream.concat(others, Stream.of(added)).toList());
     }
 
-    /** Replaces the scores in a file by those of the table's rows, in their order. Keeps the file's comments. */
+    /** Replaces the scores in a file with those for the table's rows, in row order. Keeps the file's comments. */
     void write(Path file, BugTable table) throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(file).stream().filter(Scores::isComment).toList());
         table.select(List.of()).forEach(attempt -> of(attempt).map(Score::line).ifPresent(lines::add));

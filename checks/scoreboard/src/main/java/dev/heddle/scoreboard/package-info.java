@@ -1,2 +1,2 @@
-/** The scoreboard, which measures how soon the search finds known bugs. It uses only Heddle's command line. */
+/** The scoreboard, which measures how quickly the search finds known bugs. It uses only Heddle's command line. */
 package dev.heddle.scoreboard;

@@ -15,7 +15,7 @@ import dev.heddle.harness.strategy.StrategyFactory;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Records executions of one target as lines of text, for an audit to compare. */
+/** A recorder that writes a target's executions as lines of text, for the determinism check to compare. */
 public final class Recording {
     private final Target target;
     private final List<Invariant> invariants;
@@ -37,7 +37,7 @@ public final class Recording {
         return steps;
     }
 
-    /** Returns the first outcome that was rejected or diverged, or null if the recording is complete. */
+    /** Returns the first unsupported or diverged outcome, or null if the recording is complete. */
     public Outcome failure() {
         return failure;
     }
@@ -53,7 +53,7 @@ public final class Recording {
         }
     }
 
-    /** Records a strict replay, repeated a number of times. */
+    /** Records a strict replay, repeated the given number of times. */
     public void replay(Schedule schedule, long times) {
         try (Replayer replayer = new Replayer(target, invariants, options)) {
             for (long i = 0; i < times; i++) {

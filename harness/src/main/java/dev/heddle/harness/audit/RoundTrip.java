@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that a random execution, saved as a schedule, replays strictly and with the same steps. */
+/** A check that a random execution, saved as a schedule, replays strictly and with the same steps. */
 public final class RoundTrip implements AutoCloseable {
     private final Header header;
     private final Coordinator search;
@@ -55,7 +55,7 @@ public final class RoundTrip implements AutoCloseable {
         if (again instanceof Outcome.Diverged diverged) {
             return Optional.of("the replay diverges: " + diverged.divergence());
         }
-        // A replay may go on for a moment, because a schedule ends at a round time.
+        // A replay may run slightly longer, because a schedule's end time is rounded.
         for (int i = 0; i < steps.size(); i++) {
             String other = i < replayed.size() ? replayed.get(i) : "the end";
             if (!other.equals(steps.get(i))) {
@@ -67,9 +67,7 @@ public final class RoundTrip implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /**
-     * Returns a listener that adds a line for each step. It leaves out preemptions, which are steps only in a replay.
-     */
+    /** Returns a listener that adds a line for each step. It omits preemptions, which are steps only in a replay. */
     private static StepListener recording(List<String> steps) {
         return (action, world) -> {
             Event event = At.plain(action.toEvent());

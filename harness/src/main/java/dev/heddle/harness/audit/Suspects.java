@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Guesses the cause of a difference between two recorded lines. */
+/** Heuristics that guess the cause of a difference between two recorded lines. */
 final class Suspects {
     static final String ORDER =
             "iteration over a HashMap or HashSet whose keys outlive an execution, because the scenario's method"

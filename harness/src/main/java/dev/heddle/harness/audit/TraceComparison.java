@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares two recordings line by line. */
+/** A line-by-line comparison of two recordings. */
 public final class TraceComparison {
     private static final int CONTEXT = 5;
     private static final int LOOKAHEAD = 40;
@@ -16,15 +16,15 @@ public final class TraceComparison {
      * The first difference between two recordings.
      *
      * @param execution the line that begins the execution
-     * @param line the line number in both recordings, from 1
-     * @param context the equal lines before the difference
+     * @param line the 1-based line number in both recordings
+     * @param context the matching lines before the difference
      * @param first the line of the first recording, or null if the recording has ended
      * @param second the line of the second recording, or null if the recording has ended
-     * @param suspects likely causes, the likeliest first
+     * @param suspects likely causes, most likely first
      */
     public record Difference(
             String execution, long line, List<String> context, String first, String second, List<String> suspects) {
-        /** Returns a copy that shows an error, which may be null, if the second recording has ended early. */
+        /** Returns a copy that shows an error, which may be null, if the second recording ended early. */
         public Difference endedBy(String error) {
             return new Difference(execution, line, context, first, second == null ? error : second, suspects);
         }

@@ -11,14 +11,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Descriptions of the things that a search without a failure has not covered. They follow from the remarks of all
- * executions of a scenario or of some tests.
+ * Descriptions of what a passing search did not cover. They are derived from the remarks of all executions of a
+ * scenario or a set of tests.
  */
 public record Caveats(Set<Remark> remarks) {
 
     private static final int MAX_NAMED = 3;
 
-    /** Returns at most four lines: on replaced and refused things, on preemption, on properties, and on the network. */
+    /**
+     * Returns at most four lines: on replaced components and blocked calls, on preemption, on properties, and on the
+     * network.
+     */
     public List<String> notCovered() {
         return notCovered(Integer.MAX_VALUE);
     }
@@ -45,7 +48,7 @@ public record Caveats(Set<Remark> remarks) {
                 + (items.size() > named ? " and " + (items.size() - named) + " more" : ""));
     }
 
-    /** Returns the lines that accompany a failure, because the real system may not have it. */
+    /** Returns the caveats shown with a failure, because it may not occur in the real system. */
     public List<String> ofFind() {
         return Topic.SUBSTITUTED.textsIn(remarks).stream()
                 .map(server -> "note: Heddle replaced " + server + "; the real server may behave differently").toList();
@@ -56,7 +59,7 @@ public record Caveats(Set<Remark> remarks) {
         return Topic.RACE.textsIn(remarks);
     }
 
-    /** Returns the lines for a terminal, in which long lists are cut. */
+    /** Returns the lines for terminal output, with long lists truncated. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         races().stream().limit(MAX_NAMED).forEach(race -> lines.add("data race that may be intended: " + race));

@@ -6,13 +6,13 @@ import java.util.List;
 /** The classes of a target, with a record of the code that has run. Thread-safe. */
 public interface CodeUnderTest {
 
-    /** Forgets which code has run. */
+    /** Clears the record of which code has run. */
     void reset();
 
     /** Returns the number of branches that have run. */
     int branches();
 
-    /** Returns the source files of the packages that the application has used, by their paths. */
+    /** Returns the source files of the packages that the application has used, by path. */
     List<SourceFile> sources();
 
     /** Returns the record in the format of JaCoCo's {@code .exec} files. */

@@ -10,19 +10,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The things that executions have left behind, compared with their numbers of commands.
+ * The resources that executions left behind, relative to their command counts.
  *
- * @param most for each {@linkplain Leftover#what origin}, the most that one node was left with, by number of commands
+ * @param most for each {@linkplain Leftover#what origin}, the highest count left on any node, by command count
  */
 public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
 
     public static final Leaks NONE = new Leaks(new TreeMap<>());
 
-    /** The origin under which each execution records its number of commands, even if it has left nothing. */
+    /** The origin under which each execution records its number of commands, even if it left nothing behind. */
     private static final String ALL_EXECUTIONS = "";
     /**
-     * The fewest leftovers of one origin that count as a leak. They must also be a third more than executions with half
-     * as many commands leave.
+     * The minimum number of leftovers from one origin that counts as a leak. The number must also be a third higher
+     * than in executions with half as many commands.
      */
     private static final int FEWEST = 4;
 
@@ -47,13 +47,13 @@ public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
         return new Leaks(sum);
     }
 
-    /** Returns a line for each origin whose things grow with the number of commands. */
+    /** Returns a line for each origin whose leftovers grow with the number of commands. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         most.forEach((what, counts) -> {
             Map.Entry<Integer, Integer> peak = Collections.max(counts.entrySet(), Map.Entry.comparingByValue());
             int half = counts.lastKey() / 2;
-            // Without an execution of about half the length, assume that each command has left one thing.
+            // Without an execution of about half the length, assume that each command left one resource behind.
             boolean comparable = !most.get(ALL_EXECUTIONS).subMap(half / 2 + 1, half + 1).isEmpty();
             int early = counts.headMap(half + 1).values().stream().reduce(comparable ? 0 : half, Math::max);
             if (peak.getValue() >= FEWEST && 3 * peak.getValue() >= 4 * early) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The inventory of what a peer and a network can do to a program. Each behavior is either simulated, or is a limit that
- * a pass names if the application has used its protocol. The table in docs/network.md is generated from this list.
+ * The inventory of what a peer and a network can do to a program. Each behavior is either simulated, or is a limitation
+ * that a passing run reports if the application used its protocol. The table in docs/network.md is generated from this
+ * list.
  *
  * <p>The sources are Linux's tcp(7), udp(7), socket(7) and resolv.conf(5), Toxiproxy's toxics, the fault filters of
  * Envoy and Istio, and Jepsen's nemeses.
@@ -50,13 +51,13 @@ public enum NetworkBehavior {
     STREAMS("HTTP/2 to services", "Envoy grpc_status", Protocol.HTTP),
     WITHIN_MACHINE("faults and split writes within one machine", "tcp(7)", Protocol.LOOPBACK);
 
-    /** The uses of the network that make a limit matter. */
+    /** The kinds of network use that make a limitation relevant. */
     public enum Protocol {
         TCP, LOOPBACK, UDP, DNS, TLS, HTTP;
 
         private final Remark remark = new Remark(Remark.Topic.PROTOCOL, name());
 
-        /** Returns the remark that an execution has used this protocol. */
+        /** Returns the remark recording that an execution used this protocol. */
         public Remark remark() {
             return remark;
         }
@@ -90,12 +91,12 @@ public enum NetworkBehavior {
         return source;
     }
 
-    /** Returns the first words of the schedule lines that cause the behavior. A limit has none. */
+    /** Returns the leading keywords of the schedule lines that cause the behavior. A limitation has none. */
     public List<String> verbs() {
         return verbs;
     }
 
-    /** Returns the words for the limits that concern the executions with these remarks. */
+    /** Returns the descriptions of the limitations that apply to executions with these remarks. */
     static List<String> limits(Collection<Remark> remarks) {
         return Stream.of(values())
                 .filter(behavior -> behavior.concerns.stream().map(Protocol::remark).anyMatch(remarks::contains))

@@ -4,7 +4,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.schedule.Event;
 import java.util.List;
 
-/** Asynchronous time: everything that is pending can happen next, and the schedule lists each step. */
+/** Asynchronous time: any pending event can happen next, and the schedule lists each step. */
 final class AsynchronousTime extends TimeModel {
     private final Network network;
     private final List<Pending> ready;

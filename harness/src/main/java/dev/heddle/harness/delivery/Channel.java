@@ -48,7 +48,7 @@ public final class Channel {
         return activeIndex >= 0;
     }
 
-    /** Returns the number of messages that could be delivered next: at most one if order is kept. */
+    /** Returns the number of messages that could be delivered next: at most one if order is preserved. */
     public int choices() {
         return ordered ? Math.min(size(), 1) : size();
     }
@@ -85,7 +85,7 @@ public final class Channel {
         messages.removeIf(message -> message.channel == null);
     }
 
-    /** Returns the number of messages with a string that were sent so far. */
+    /** Returns the number of messages with the given text sent so far. */
     public int sent(String text) {
         return occurrences.count(text);
     }

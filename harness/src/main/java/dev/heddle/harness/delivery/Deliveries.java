@@ -4,11 +4,11 @@ import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.world.Port;
 
 /**
- * Runs messages, timers and tasks on their nodes.
+ * The component that runs messages, timers and tasks on their nodes.
  *
- * <p>A message from another node, or a timer, takes two stages. First it arrives: the adapter puts it into a mailbox.
- * Later, when it is {@linkplain Port#ready ready} and has its turn, the actor handles it. Both stages are one step if
- * nothing could happen between them. A message within a node, or a task, has only the second stage.
+ * <p>A message from another node, or a timer, goes through two stages. First it arrives: the adapter puts it into a
+ * mailbox. Later, when it is {@linkplain Port#ready ready} and its turn comes, the actor handles it. The two stages
+ * form one step if nothing could happen between them. A message within a node, or a task, has only the second stage.
  */
 public final class Deliveries {
     private final PendingEvents pendingEvents;
@@ -32,7 +32,7 @@ public final class Deliveries {
         }
         long step = history.steps();
         arrive(pending);
-        // Stop if the arrival has waited, so that other steps have happened, or has queued nothing.
+        // Stop if the arrival blocked and other steps ran in the meantime, or if it queued nothing.
         if (step != history.steps() || !pending.isQueued()) {
             return;
         }
@@ -99,7 +99,7 @@ public final class Deliveries {
                 turn.run();
             }
         } catch (ProcessEnded end) {
-            // The node has crashed in its handler, or the handler would never have returned.
+            // The node crashed in its handler, or the handler would never have returned.
         }
         context.end();
     }

@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * A default schedule of the steps in simulated time, and the deviations from it in the current execution.
+ * The default schedule of steps in simulated time, and the deviations from it in the current execution.
  *
- * <p>In the default schedule, steps run as they become ready, but a thread that has waited needs a little longer to go on.
- * Every other order is a list of {@link Postpone} and {@link Preempt} events, as in delay-bounded scheduling (Emmi et
- * al., POPL 2011). So a minimizer can remove one difference at a time, which it cannot do with waits that follow from a
- * seed.
+ * <p>In the default schedule, steps run as they become ready, but a thread that has waited takes a little longer to
+ * resume. Every other schedule is a list of {@link Postpone} and {@link Preempt} events, as in delay-bounded scheduling
+ * (Emmi et al., POPL 2011). A minimizer can therefore remove one deviation at a time, which it cannot do with waits
+ * derived from a seed.
  */
 public final class Deviations {
-    /** The label of the step in which a thread goes on. */
+    /** The label of the step in which a thread resumes. */
     public static final String RESUME = TaskKind.RESUME.label();
 
-    /** The place of a preemption within the actor library, directly after it has enqueued a message. */
+    /** The location of a preemption within the actor library, right after it enqueues a message. */
     public static final String AFTER_SEND = "send";
 
     private static final long NANOS_PER_MICRO = 1_000;
@@ -48,11 +48,14 @@ public final class Deviations {
         /**
          * Returns true to preempt the running code before an operation.
          *
-         * @param shared true if others are known to touch the same memory
+         * @param shared true if other threads are known to touch the same memory
          */
         boolean preempts(String place, boolean shared);
 
-        /** May impair a packet. Returns the event that does the same from the beginning of a replay, or null. */
+        /**
+         * May impair a packet. Returns the event that has the same effect when applied at the start of a replay, or
+         * null.
+         */
         default Event impair(Packet packet) {
             return null;
         }
@@ -60,7 +63,7 @@ public final class Deviations {
 
     Deviations() {}
 
-    /** Makes all executions of the world follow the default schedule, instead of waits that follow from the seed. */
+    /** Makes all executions of the world follow the default schedule, instead of using waits derived from the seed. */
     public void enable() {
         enabled = true;
     }
@@ -76,17 +79,17 @@ public final class Deviations {
         watched = false;
     }
 
-    /** Lets a search choose the deviations of this execution. Must be called before the first step. */
+    /** Lets a search choose the deviations for this execution. Must be called before the first step. */
     public void search(Chooser decisions) {
         chooser = decisions;
     }
 
-    /** Makes the code of this execution report its operations, which reveals the variables that threads share. */
+    /** Makes the code in this execution report its operations, which reveals the variables that threads share. */
     public void watch() {
         watched = true;
     }
 
-    /** Returns the deviations that the search has chosen. A replay of them at time 0 repeats the execution. */
+    /** Returns the deviations that the search has chosen. Replaying them at time 0 reproduces the execution. */
     public List<Event> chosen() {
         return List.copyOf(chosen);
     }
@@ -103,7 +106,7 @@ public final class Deviations {
         planned.put(event.step(), event.micros());
     }
 
-    /** Returns the time at which a ready message, timer or task has its turn. */
+    /** Returns the time at which a ready message, timer or task gets to run. */
     long turnNanos(Pending pending, long nowNanos) {
         if (pending.wasReady) {
             return Math.max(pending.dueNanos, nowNanos + STEP_MICROS * NANOS_PER_MICRO);
@@ -115,8 +118,8 @@ public final class Deviations {
     }
 
     /**
-     * Returns the time by which a timer that is being armed will be late. Even in the default schedule, a long timer is a
-     * little late, as on a real machine. Otherwise a clock with milliseconds would measure exactly the delay.
+     * Returns how late a timer that is being armed will fire. Even in the default schedule, a long timer is a
+     * little late, as on a real machine. Otherwise a millisecond clock would measure exactly the delay.
      */
     long latenessNanos(Timer timer, long nowNanos) {
         long delayMicros = (timer.dueNanos - nowNanos) / NANOS_PER_MICRO;
@@ -129,7 +132,7 @@ public final class Deviations {
         if (chooser == null) {
             return planned.getOrDefault(pending.id, 0);
         }
-        // The many steps of a container would use up the waits. A client that is late has the same effect.
+        // A container's many steps would use up the available delays. Delaying the client has the same effect.
         int micros = pending.receiver().isOnServer() ? 0 : chooser.postponement(pending);
         if (micros > 0) {
             chosen.add(new Postpone(pending.id, micros));

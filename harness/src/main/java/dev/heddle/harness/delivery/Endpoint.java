@@ -30,7 +30,7 @@ public final class Endpoint {
         this.id = id;
     }
 
-    /** Returns the name in schedules. */
+    /** Returns the name used in schedules. */
     public String name() {
         return name;
     }
@@ -45,12 +45,12 @@ public final class Endpoint {
         return id;
     }
 
-    /** Returns the channel to another endpoint, or null if none was used yet. */
+    /** Returns the channel to another endpoint, or null if none has been used yet. */
     Channel channelTo(Endpoint to) {
         return to.id < outgoing.length ? outgoing[to.id] : null;
     }
 
-    /** Counts an occurrence of a label or a source location, and returns its number from 1. */
+    /** Counts an occurrence of a label or a source location, and returns its 1-based number. */
     int count(String key) {
         counts = counts == null ? new HashMap<>() : counts;
         int[] count = counts.get(key);

@@ -11,7 +11,7 @@ public final class Endpoints {
         byName.clear();
     }
 
-    /** Returns the endpoint with a name. Creates it on the node if it does not exist. */
+    /** Returns the endpoint with the given name. Creates it on the node if it does not exist. */
     public Endpoint getOrAdd(String name, Node node) {
         Endpoint known = byName.get(name);
         return known != null ? known : add(name, node);
@@ -23,7 +23,7 @@ public final class Endpoints {
         return endpoint;
     }
 
-    /** Returns the node with a name, or null. */
+    /** Returns the node with the given name, or null. */
     public Node node(String name) {
         Endpoint endpoint = byName.get(name);
         return endpoint == null || endpoint.node() == null || endpoint.node().endpoint() != endpoint
@@ -31,7 +31,7 @@ public final class Endpoints {
                 : endpoint.node();
     }
 
-    /** Returns the channel between two endpoints, or null if none was used yet. */
+    /** Returns the channel between two endpoints, or null if none has been used yet. */
     public Channel channel(String from, String to) {
         Endpoint source = byName.get(from);
         Endpoint target = byName.get(to);

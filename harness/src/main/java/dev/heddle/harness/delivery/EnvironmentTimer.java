@@ -1,6 +1,6 @@
 package dev.heddle.harness.delivery;
 
-/** A timer of the environment in which a node runs, not of the node's own code. */
+/** A timer that belongs to a node's environment rather than to the node's own code. */
 public final class EnvironmentTimer extends Timer {
     private final String name;
     private final Runnable action;

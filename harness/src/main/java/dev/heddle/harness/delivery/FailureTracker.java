@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** Records the failures of a step: exceptions, changed messages and uncontrolled behavior. */
+/** A record of the failures in a step: exceptions, mutated messages and uncontrolled behavior. */
 public final class FailureTracker {
     private final NodeSet nodes;
     private final LongSupplier clock;
@@ -85,7 +85,10 @@ public final class FailureTracker {
         return faultFree;
     }
 
-    /** Returns the time of the last fault in simulated time, or the end of a pause or a DNS failure; else 0. */
+    /**
+     * Returns the simulated time of the last fault, or the end of a pause or DNS failure if that is later; 0 if there
+     * was none.
+     */
     public long lastFaultNanos() {
         return nodes.all().stream().mapToLong(node -> Math.max(node.pausedUntilNanos, node.host().dnsFailsUntilNanos()))
                 .reduce(lastFaultNanos, Math::max);
@@ -97,7 +100,8 @@ public final class FailureTracker {
     }
 
     /**
-     * Records the first exception of the step. Ignores consequences of injected faults and exceptions of crashed nodes.
+     * Records the first exception of the step. Ignores consequences of injected faults and exceptions from crashed
+     * nodes.
      */
     public void failed(Failure uncaught) {
         boolean down = uncaught.node() >= 0 && !nodes.all().get(uncaught.node()).up();
@@ -109,7 +113,7 @@ public final class FailureTracker {
     }
 
     /**
-     * Returns true if a driver reports an unreachable database server, and a fault can explain that. A pool gives no
+     * Returns true if a driver reports an unreachable database server, and a fault can explain that. A pool reports no
      * SQLSTATE if it has closed a broken connection.
      */
     public boolean isOutage(Throwable thrown) {
@@ -118,7 +122,7 @@ public final class FailureTracker {
                         || server.wasFull() && SqlErrors.meansFull(thrown));
     }
 
-    /** Returns the deadlock that the step completed, or null. */
+    /** Returns the deadlock that arose in this step, or null. */
     public Deadlock deadlock() {
         return deadlock;
     }
@@ -127,7 +131,7 @@ public final class FailureTracker {
         deadlock = found;
     }
 
-    /** Returns the first data race that the step completed, or null. */
+    /** Returns the first data race that arose in this step, or null. */
     public DataRace race() {
         return race;
     }
@@ -136,7 +140,7 @@ public final class FailureTracker {
         race = race == null ? found : race;
     }
 
-    /** Returns the changed message that the step delivered, or null. */
+    /** Returns the mutated message that the step delivered, or null. */
     public ChangedMessage changed() {
         return changed;
     }
@@ -176,14 +180,14 @@ public final class FailureTracker {
         return uncontrolled;
     }
 
-    /** Records uncontrolled behavior, if it is the first. */
+    /** Records uncontrolled behavior; only the first occurrence is kept. */
     public void uncontrolled(UncontrolledBehavior behavior) {
         if (uncontrolled == null) {
             uncontrolled = behavior;
         }
     }
 
-    /** Returns the calls that were refused with an ordinary exception, each once, the latest last. */
+    /** Returns the distinct calls that were blocked with an ordinary exception, most recent last. */
     public List<UncontrolledBehavior> refusals() {
         return refusals;
     }

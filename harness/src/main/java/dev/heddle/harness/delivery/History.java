@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The record of an execution. It contains references only; texts are created when they are needed. */
+/** The record of an execution. It contains references only; strings are created on demand. */
 public final class History {
     private final ArrayList<Action> performed = new ArrayList<>();
     private final ArrayList<Pending> created = new ArrayList<>();
@@ -37,7 +37,7 @@ public final class History {
     }
 
     /**
-     * Keeps no further messages, timers and tasks in this execution, so that it can have millions of steps. Their
+     * Stops retaining messages, timers and tasks in this execution, so that it can have millions of steps. Their
      * causes and occurrences are then unknown, and the execution cannot be recorded.
      */
     public void forget() {
@@ -48,7 +48,7 @@ public final class History {
         return forgets;
     }
 
-    /** @param chosen false for a step that a fixed rule determined */
+    /** @param chosen false for a step determined by a fixed rule */
     public void performed(Action action, boolean chosen) {
         createdBeforeStep = size;
         steps++;
@@ -72,7 +72,7 @@ public final class History {
         return current;
     }
 
-    /** Records that the current step has put its message or timer into a mailbox, and has not handled it. */
+    /** Records that the current step put its message or timer into a mailbox without handling it. */
     void onlyArrived(Pending pending) {
         if (current == pending) {
             current = new Arrival(pending);
@@ -87,7 +87,7 @@ public final class History {
         performed.add(performed.size() - (currentIsChosen ? 1 : 0), action);
     }
 
-    /** Returns true if a strategy has chosen the current step, and false if a fixed rule has determined it. */
+    /** Returns true if a strategy chose the current step, and false if a fixed rule determined it. */
     public boolean isCurrentChosen() {
         return currentIsChosen;
     }
@@ -143,12 +143,12 @@ public final class History {
         return events;
     }
 
-    /** Records that a search has chosen a fault, by the name of its move. */
+    /** Records the name of the move with which a search injected a fault. */
     public void choseFault(String move) {
         faultMoves.add(move);
     }
 
-    /** Returns the names of the moves by which a search has chosen faults in this execution. */
+    /** Returns the names of the moves with which a search injected faults in this execution. */
     public Set<String> faultMoves() {
         return Collections.unmodifiableSet(faultMoves);
     }

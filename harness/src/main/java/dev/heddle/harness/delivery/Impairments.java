@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The impairments that wait for their packets. Faults add them, and the simulated sockets carry them out. */
+/** The impairments that are waiting for a matching packet. Faults add them, and the simulated sockets apply them. */
 public final class Impairments {
     /** The simulated sockets, as faults see them. */
     public interface Sockets {
-        /** Returns the open connections that an {@linkplain Impairment#isImmediate immediate} impairment can hit. */
+        /** Returns the open connections that an {@linkplain Impairment#isImmediate immediate} impairment can affect. */
         List<? extends Flow> flows(Impairment impairment);
 
-        /** Delivers the bytes that impairments hold back. Connections that have fallen silent stay so. */
+        /** Delivers the bytes that impairments hold back. Connections that have gone silent stay silent. */
         void stopFaults();
     }
 
     /** An open TCP connection. */
     public interface Flow {
-        /** Returns the node that has opened the connection. */
+        /** Returns the node that opened the connection. */
         Node client();
 
         Node server();
@@ -29,7 +29,7 @@ public final class Impairments {
         void suffer(Impairment immediate);
     }
 
-    /** An impairment with its number, whose {@linkplain Impairment#unit unit} it defines. */
+    /** An impairment and its amount, in the impairment's {@linkplain Impairment#unit unit}. */
     public record Hit(Impairment impairment, long amount) {}
 
     private record Link(Node from, Node to) {}
@@ -37,9 +37,9 @@ public final class Impairments {
     private static final class Waiting {
         Hit hit;
         Link link;
-        /** The number of the first packet on the link that can be hit. */
+        /** The number of the first packet on the link that can be affected. */
         int firstPacket;
-        /** The end of the period of an impairment that lasts; it begins with the first hit. */
+        /** The end time of a lasting impairment, whose duration counts from the first affected packet. */
         long untilNanos = Long.MAX_VALUE;
     }
 
@@ -53,12 +53,15 @@ public final class Impairments {
         this.clock = clock;
     }
 
-    /** Connects the simulated sockets. A target without any has no packets. */
+    /** Connects the simulated sockets. A target without sockets has no packets. */
     public void connect(Sockets simulated) {
         sockets = simulated;
     }
 
-    /** Sets the impairments within a node, for all executions. If there are any, bytes travel as packets there too. */
+    /**
+     * Sets the impairments allowed within a node, for all executions. If there are any, bytes travel as packets there
+     * too.
+     */
     public void allowOnLoopback(List<Impairment> allowed) {
         onLoopback = allowed;
     }
@@ -67,7 +70,7 @@ public final class Impairments {
         return onLoopback;
     }
 
-    /** Returns true if the bytes from one node to another travel as packets, and false if they arrive at once. */
+    /** Returns true if the bytes from one node to another travel as packets, and false if they arrive immediately. */
     public boolean reach(Node from, Node to) {
         return from != null && to != null && (from != to || !onLoopback.isEmpty());
     }
@@ -97,7 +100,7 @@ public final class Impairments {
     /**
      * Adds an impairment for the first suitable packet from one node to another.
      *
-     * @param packet the place of the first packet that counts, where 1 is the next
+     * @param packet the position of the first eligible packet, where 1 is the next packet
      */
     public void add(Hit hit, Node from, Node to, int packet) {
         Waiting added = new Waiting();
@@ -107,7 +110,7 @@ public final class Impairments {
         waiting.add(added);
     }
 
-    /** Counts a packet that arrives now. Returns the impairment that hits it, or null. */
+    /** Counts an arriving packet. Returns the impairment that applies to it, or null. */
     public Hit arriving(Packet packet) {
         Link link = new Link(packet.source(), packet.destination());
         int number = arrivals.merge(link, 1, Integer::sum);

@@ -9,11 +9,11 @@ import java.util.Arrays;
 /**
  * The random latencies of {@link SimulatedTime}.
  *
- * <p>An ordinary latency is a hash of the seed, the link and the time of sending. So it stays the same if something
- * unrelated is removed from the execution.
+ * <p>An ordinary latency is a hash of the seed, the link and the send time, so it stays the same if an unrelated event
+ * is removed from the execution.
  *
  * <p>Within a node, the latency is the wait for a thread. In each execution, each actor's waits have their own order of
- * magnitude, so that one actor can fall far behind another, like a thread of low priority in PCT (Burckhardt et al.,
+ * magnitude, so that one actor can fall far behind another, like a low-priority thread in PCT (Burckhardt et al.,
  * ASPLOS 2010).
  */
 final class LatencyDraws {
@@ -79,7 +79,7 @@ final class LatencyDraws {
         link(from, to).delayNanos = nanos;
     }
 
-    /** Cancels all delays, and loses no messages until {@link #allowLosses}. */
+    /** Cancels all delays, and stops dropping messages until {@link #allowLosses}. */
     void stopFaults() {
         for (Link link : links) {
             if (link != null) {
@@ -93,7 +93,7 @@ final class LatencyDraws {
         lossless = false;
     }
 
-    /** Sets the time at which a message arrives. Returns false if it arrives only by a retransmission. */
+    /** Sets the time at which a message arrives. Returns false if it arrives only through retransmission. */
     boolean transmit(Message message) {
         Link link = link(message.from().node(), message.to().node());
         long bits = draw(link);
@@ -112,12 +112,12 @@ final class LatencyDraws {
         return nanos;
     }
 
-    /** Returns the time for which the code of a timer waits for a thread. */
+    /** Returns how long a timer's code waits for a thread. */
     long latenessNanos(Timer timer) {
         return waitNanos(timer, link(timer.owner().node(), timer.owner().node()));
     }
 
-    /** Returns the time at which a message, timer or task that is ready now has its turn. */
+    /** Returns the time at which a message, timer or task that is ready now gets to run. */
     long turnNanos(Pending pending) {
         Node node = pending.receiver().node();
         Link link = link(node, node);
@@ -127,7 +127,7 @@ final class LatencyDraws {
         if (pending.isServiceExchange()) {
             nanos += latency(link, draw(link)) + beginCall(pending);
         } else if (pending instanceof Resumption) {
-            // A preemption lasts 1, 1/4, 1/16 or 1/64 of the longest stall, depending on its place.
+            // A preemption lasts 1, 1/4, 1/16 or 1/64 of the longest stall, depending on its source location.
             nanos += SimulatedTime.STALL_NANOS >> (Mix64.mix(seed, pending.text().hashCode()) >>> 62) * 2;
         } else {
             node.busySinceNanos = now > node.busyUntilNanos ? now : node.busySinceNanos;
@@ -166,7 +166,9 @@ final class LatencyDraws {
         return link;
     }
 
-    /** Returns a hash of the link's seed, the current time, and the message's position among those sent then. */
+    /**
+     * Returns a hash of the link's seed, the current time, and the message's position among those sent at that time.
+     */
     private long draw(Link link) {
         long now = context.nowNanos();
         link.place = now == link.lastNanos ? link.place + 1 : 0;

@@ -35,7 +35,7 @@ public abstract non-sealed class Message extends Pending {
         return operation;
     }
 
-    /** Marks the message as a client's command, or as part of the work on one. */
+    /** Marks the message as a client's command, or as part of processing a command. */
     public final void belongsTo(int operation) {
         this.operation = operation;
     }
@@ -47,7 +47,7 @@ public abstract non-sealed class Message extends Pending {
         return copy;
     }
 
-    /** Returns true if the message leaves its sender: it does not if the sender's node is down. */
+    /** Returns true if the message is actually sent, and false if the sender's node is down. */
     public final boolean leaves() {
         Node sender = from().node();
         return sender == null || sender.up() || lossless();
@@ -66,17 +66,19 @@ public abstract non-sealed class Message extends Pending {
         return List.of();
     }
 
-    /** Returns true if the network never loses the message, such as the notice that a watched actor has stopped. */
+    /**
+     * Returns true if the network never loses the message, such as the notification that a watched actor has stopped.
+     */
     protected boolean lossless() {
         return false;
     }
 
-    /** Returns true if the message is sent again until it arrives, as by TCP. A short partition only delays it. */
+    /** Returns true if the message is retransmitted until it arrives, as in TCP. A short partition only delays it. */
     protected boolean isRetransmitted() {
         return false;
     }
 
-    /** Called after a fault has lost the message. */
+    /** Called after a fault drops the message. */
     protected void lost() {}
 
     /** Returns the variants that are possible now; empty if the message cannot be corrupted. */

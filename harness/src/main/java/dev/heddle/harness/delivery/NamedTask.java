@@ -43,7 +43,7 @@ public class NamedTask extends Task {
     }
 
     /**
-     * The first step of a thread of the application. It needs its own class, because the start of an actor has the same
+     * The first step of an application thread. It needs its own class, because the start of an actor has the same
      * text.
      */
     public static final class ThreadStart extends NamedTask {

@@ -13,9 +13,10 @@ import java.util.function.Predicate;
  * The pending messages between endpoints.
  *
  * <p>Within a node, messages between two actors stay in order and are never lost. Between nodes, a {@code fifo} network
- * keeps the order and loses the messages in flight when a connection breaks. A {@code udp} network keeps no order, and
- * messages to a node that is down or over a cut link wait. {@linkplain Message#isRetransmitted Retransmitted} messages
- * wait at a cut link too, and are lost only if the cut lasts more than ten seconds.
+ * preserves order and loses the messages in flight when a connection breaks. A {@code udp} network does not preserve
+ * order, and holds messages that are sent to a node that is down or over a cut link. {@linkplain
+ * Message#isRetransmitted Retransmitted} messages wait at a cut link too, and are lost only if the cut lasts more than
+ * ten seconds.
  */
 public final class Network {
     /** The state of a link. A cut link can be healed, a severed link cannot. */
@@ -23,7 +24,7 @@ public final class Network {
         UP, CUT, SEVERED
     }
 
-    /** The longest cut after which messages that are retransmitted still arrive. */
+    /** The longest cut after which retransmitted messages still arrive. */
     private static final long RETRANSMISSION_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final boolean fifo;
@@ -37,7 +38,7 @@ public final class Network {
     private final List<Channel> active = new ArrayList<>();
     private int cuts;
     private int severed;
-    /** The number of messages that can be delivered now, or -1 if it has to be counted again. */
+    /** The number of messages that can be delivered now, or -1 if it must be recomputed. */
     private int messageCount;
 
     public Network(NetworkKind kind, int nodes, LongSupplier clock) {
@@ -136,7 +137,7 @@ public final class Network {
         return links[from.index()][to.index()] != LinkState.UP;
     }
 
-    /** Returns true if the link is cut for good. */
+    /** Returns true if the link is permanently cut. */
     public boolean isSevered(Node from, Node to) {
         return links[from.index()][to.index()] == LinkState.SEVERED;
     }
@@ -157,7 +158,7 @@ public final class Network {
                 || channel.from().node() != null && channel.from().node().isService());
     }
 
-    /** Adds a message to its channel, or loses it if the connection is broken. */
+    /** Adds a message to its channel, or drops it if the connection is broken. */
     void add(Message message) {
         Channel channel = channel(message.from(), message.to());
         message.join(channel.occurrences);
@@ -187,7 +188,7 @@ public final class Network {
         }
     }
 
-    /** Replaces a pending message by another one in the same position. */
+    /** Replaces a pending message with another in the same position. */
     void replace(Message message, Message other) {
         other.join(message.channel.occurrences);
         other.serial = message.serial;
@@ -207,7 +208,7 @@ public final class Network {
         }
     }
 
-    /** Cuts the link from one node to another for good. */
+    /** Permanently cuts the link from one node to another. */
     public void sever(Node from, Node to) {
         cut(from, to);
         if (isHealable(from, to)) {
@@ -239,7 +240,7 @@ public final class Network {
         }
     }
 
-    /** Loses the messages in flight from one node to another on a {@code fifo} network. */
+    /** Drops the messages in flight from one node to another on a {@code fifo} network. */
     public void breakConnection(Node from, Node to) {
         lose(from.index(), to.index(), message -> true);
     }
@@ -261,14 +262,14 @@ public final class Network {
     }
 
     /**
-     * Removes the messages that a crash loses: those within the node, and on a {@code fifo} network those in flight to
+     * Removes the messages lost in a crash: those within the node, and on a {@code fifo} network those in flight to
      * it. On a {@code udp} network other messages wait for the next incarnation, unless they are lossless.
      */
     void crashed(Node node) {
         lose(message -> message.to().node() == node && (fifo || !message.channel.crossing() || message.lossless()));
     }
 
-    /** Brings the set of channels that can deliver up to date after nodes or cuts have changed. */
+    /** Updates the set of deliverable channels after nodes or cuts change. */
     public void refresh() {
         messageCount = -1;
         for (Channel c : channels) {

@@ -32,9 +32,9 @@ public final class Node {
     long pausedUntilNanos;
     boolean wasPaused;
     boolean wasSlow;
-    /** The additional time of the next call to a database or service. */
+    /** The extra latency of the next call to a database or service. */
     long slowCallNanos;
-    /** The start and the end of the period in which, without a break, some work has waited for a thread. */
+    /** The start and end of the period during which work has been continuously waiting for a thread. */
     long busySinceNanos;
     long busyUntilNanos;
     private int failingCall;
@@ -50,7 +50,7 @@ public final class Node {
         return name;
     }
 
-    /** Returns the index among the nodes, from 0. */
+    /** Returns the node's 0-based index. */
     public int index() {
         return index;
     }
@@ -65,7 +65,7 @@ public final class Node {
         return wasPaused;
     }
 
-    /** Returns true if a fault of this round has paused this incarnation, or delayed a message to or from it. */
+    /** Returns true if a fault in this round has paused this incarnation, or delayed a message to or from it. */
     public boolean wasSlow() {
         return wasSlow;
     }
@@ -75,7 +75,7 @@ public final class Node {
         return incarnation;
     }
 
-    /** Returns true from a start to the next crash. A node that is down has no effect on others. */
+    /** Returns true from the time the node starts until it crashes. A node that is down has no effect on others. */
     public boolean up() {
         return up;
     }
@@ -90,7 +90,7 @@ public final class Node {
         reserved = true;
     }
 
-    /** Returns true if the node is infrastructure, such as a broker, and not a part of the application. */
+    /** Returns true if the node is infrastructure, such as a broker, and not part of the application. */
     public boolean isServer() {
         return server;
     }
@@ -101,7 +101,7 @@ public final class Node {
     }
 
     /**
-     * Returns true if the node is a server that the application calls, such as a database. Faults of calls hit its
+     * Returns true if the node is a server that the application calls, such as a database. Call faults affect its
      * requests and replies, explanations show its work, and its clock is never skewed.
      */
     public boolean isService() {
@@ -115,8 +115,8 @@ public final class Node {
     }
 
     /**
-     * Returns true if the node is the machine of a client that is code. It counts as a server, because it is not a part
-     * of the application. Only faults of the network hit it.
+     * Returns true if the node runs client code. It counts as a server, because it is not part
+     * of the application. Only network faults affect it.
      */
     public boolean isClient() {
         return client;
@@ -128,7 +128,10 @@ public final class Node {
         client = true;
     }
 
-    /** Returns true for a server whose start is costly, and whose inner work explanations omit, such as a broker. */
+    /**
+     * Returns true for a server such as a broker, which is expensive to start and whose internals are left out of
+     * explanations.
+     */
     public boolean isBlackBox() {
         return server && !service && !client;
     }
@@ -137,7 +140,7 @@ public final class Node {
         return host;
     }
 
-    /** Returns true if a fault has taken the free connections of the node's server in this execution. */
+    /** Returns true if a fault has exhausted the connections to the node's server in this execution. */
     boolean wasFull() {
         return wasFull;
     }
@@ -151,7 +154,7 @@ public final class Node {
         return limitsConnections;
     }
 
-    /** Returns the time until which clients outside of the scenario hold all free connections of the node's server. */
+    /** Returns the time until which clients outside the scenario hold all free connections to the node's server. */
     public long fullUntilNanos() {
         return fullUntilNanos;
     }
@@ -195,17 +198,17 @@ public final class Node {
         lostPower = true;
     }
 
-    /** Returns true from a power loss to the next start. */
+    /** Returns true from a power loss until the node restarts. */
     public boolean hasLostPower() {
         return lostPower;
     }
 
-    /** Returns a seed that decides what the crash of this incarnation loses. */
+    /** Returns a seed that determines what is lost when this incarnation crashes. */
     public long crashSeed() {
         return crashSeed;
     }
 
-    /** Returns the random numbers of the current incarnation. */
+    /** Returns the random source of the current incarnation. */
     public NodeRandom random() {
         return random;
     }
@@ -221,8 +224,8 @@ public final class Node {
     }
 
     /**
-     * Returns the position of the failing exchange among the node's next requests to and answers from services, where 1
-     * is the next. Returns 0 if none will fail.
+     * Returns the position of the message that will fail among the node's upcoming service requests and replies, where
+     * 1 is the next. Returns 0 if none will fail.
      */
     public int failingCall() {
         return failingCall;
@@ -232,7 +235,7 @@ public final class Node {
         failingCall = number;
     }
 
-    /** Counts a request to or a reply from a service. Returns true if it fails. */
+    /** Counts a service request or reply. Returns true if it fails. */
     boolean failsCall() {
         return failingCall > 0 && --failingCall == 0;
     }
@@ -247,14 +250,12 @@ public final class Node {
         skewNanos = ahead;
     }
 
-    /** Returns the time that the node's wall clock shows at a true time. */
+    /** Returns the node's wall-clock reading at the given true time. */
     public long wallNanos(long trueNanos) {
         return trueNanos + skewNanos;
     }
 
-    /**
-     * Returns the time that the node's monotonic clock shows at a true time. It never decreases within an incarnation.
-     */
+    /** Returns the node's monotonic clock reading at the given true time. It never decreases within an incarnation. */
     public long monotonicNanos(long trueNanos) {
         monotonicNanos = Math.max(monotonicNanos, trueNanos + skewNanos);
         return monotonicNanos;

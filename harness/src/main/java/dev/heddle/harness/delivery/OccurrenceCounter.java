@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Numbers the messages from one sender to one receiver, the timers of an actor, or its tasks.
+ * A counter that numbers the messages from one sender to one receiver, or an actor's timers or tasks.
  *
- * <p>Numbers are computed only on request, because they require the texts, which are expensive.
+ * <p>Numbers are computed only on demand, because they depend on the message text, which is expensive to render.
  */
 final class OccurrenceCounter {
     private Pending last;

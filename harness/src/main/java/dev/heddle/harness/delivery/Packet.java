@@ -2,7 +2,7 @@ package dev.heddle.harness.delivery;
 
 import dev.heddle.harness.host.Impairment;
 
-/** A message that a socket has sent: a TCP segment or a datagram. */
+/** A message sent through a socket: a TCP segment or a datagram. */
 public abstract class Packet extends Message {
     protected Packet(Endpoint from, Endpoint to) {
         super(from, to);
@@ -16,7 +16,7 @@ public abstract class Packet extends Message {
         return 0;
     }
 
-    /** Returns true if an impairment can hit this packet. */
+    /** Returns true if an impairment can affect this packet. */
     public abstract boolean isSubjectTo(Impairment impairment);
 
     /** Returns the node that sent the packet. */

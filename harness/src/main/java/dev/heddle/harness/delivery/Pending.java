@@ -7,12 +7,12 @@ import dev.heddle.harness.secret.Secrets;
 import dev.heddle.harness.world.Port;
 
 /**
- * A message, timer or task that waits to be delivered to an actor.
+ * A message, timer or task waiting to be delivered to an actor.
  *
  * <p>Schedules identify it by its actors, text and occurrence, so the text must not depend on hashes, uids or times.
  */
 public abstract sealed class Pending implements Action permits Message, Timer, Task {
-    /** The maximum length of a string. Longer ones are cut and end in their length and hash. */
+    /** The maximum length of the text. Longer strings are truncated and suffixed with their length and hash. */
     static final int MAX_TEXT = 100_000;
 
     private final Endpoint receiver;
@@ -23,9 +23,9 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     Pending previous;
     /** The 1-based occurrence, or 0 if not yet assigned. */
     int occurrence;
-    /** The position among everything created in the execution. */
+    /** The position in the execution's creation order. */
     long serial;
-    /** The time at which it arrives, in nanoseconds; only in simulated time. */
+    /** The arrival time in nanoseconds. Used only in simulated time. */
     long dueNanos;
     /** The message, timer or task whose code created this one, or null. */
     Pending cause;
@@ -56,7 +56,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return queuedIn != 0 && queuedIn == receiver.node().incarnation() && receiver.node().up();
     }
 
-    /** Returns true if the code that handled {@code other} has created this event, directly or through other events. */
+    /** Returns true if the code that handled {@code other} created this event, directly or through other events. */
     public final boolean isCausedBy(Pending other) {
         Pending earlier = cause;
         while (earlier != null && earlier != other) {
@@ -66,14 +66,14 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     }
 
     /**
-     * Returns true for the bookkeeping of a library, which is left out of explanations, and counts as only a fraction
+     * Returns true for library bookkeeping, which is left out of explanations and counts as only a fraction
      * of a delivery.
      */
     public boolean isInternal() {
         return false;
     }
 
-    /** Returns true for a message of a library's own protocol between nodes, such as a heartbeat. */
+    /** Returns true for a library's inter-node protocol message, such as a heartbeat. */
     public boolean isProtocol() {
         return false;
     }
@@ -94,12 +94,12 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     }
 
     /**
-     * Lets this message, timer or task arrive at its node, on the calling thread: runs its code, or
+     * Delivers this message, timer or task to its node on the calling thread: runs its code, or
      * {@linkplain Port#queue queues} it in a mailbox.
      */
     protected abstract void perform();
 
-    /** Returns the text of the contents. Called at most once. */
+    /** Renders the contents as text. Called at most once. */
     protected abstract String describe();
 
     /** Returns the text that identifies the contents. */
@@ -114,7 +114,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return text;
     }
 
-    /** Returns true if an event with this text, whose secrets are masked, can stand for these contents. */
+    /** Returns true if the given event text, in which secrets are masked, matches these contents. */
     public final boolean hasText(String masked) {
         return Secrets.matches(masked, text());
     }
@@ -129,8 +129,8 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     }
 
     /**
-     * Returns the kind, such as the name of a message's class: one of a few words that do not depend on the contents.
-     * By default the beginning of the text.
+     * Returns the kind, such as a message's class name. There are only a few kinds, and they do not depend on the
+     * contents. Defaults to the start of the text.
      */
     public String kind() {
         String whole = text();
@@ -141,12 +141,15 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return whole.substring(0, end);
     }
 
-    /** Returns a word for the {@link StepId}. Unlike {@link #kind}, it never runs code of the application. */
+    /** Returns the label for the {@link StepId}. Unlike {@link #kind}, it never runs application code. */
     public String label() {
         return this instanceof Timer ? "timer" : "message";
     }
 
-    /** Returns the name of this event in the {@linkplain Deviations default schedule}, or null in other orders. */
+    /**
+     * Returns the name of this event in the {@linkplain Deviations default schedule}, or null in other scheduling
+     * modes.
+     */
     public final StepId id() {
         return id;
     }

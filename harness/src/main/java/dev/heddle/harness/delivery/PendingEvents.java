@@ -15,7 +15,7 @@ public final class PendingEvents {
 
     private final Network network;
     private final Timers timers;
-    /** The messages, timers and tasks that can have their turn, in the order in which they became ready. */
+    /** The messages, timers and tasks that are ready to run, in the order in which they became ready. */
     private final List<Pending> ready = new ArrayList<>();
     private final List<Pending> readyToRead = Collections.unmodifiableList(ready);
     /** The ready tasks that run within the current step. They are not recorded. */
@@ -63,7 +63,7 @@ public final class PendingEvents {
         return timers;
     }
 
-    /** Ends a step. Tasks that should have run within it become steps of their own. */
+    /** Ends a step. Tasks that should have run within it become separate steps. */
     public void endStep() {
         while (!atOnce.isEmpty()) {
             addReady(atOnce.remove());
@@ -100,7 +100,7 @@ public final class PendingEvents {
         time.arm(timer);
     }
 
-    /** Records that a new or arriving message, a timer or a task waits inside its node. */
+    /** Records that a new or arriving message, a timer or a task is waiting inside its node. */
     public void queue(Pending pending) {
         pending.queuedIn = pending.receiver().node().incarnation();
         if (!pending.isRecorded()) {
@@ -126,7 +126,7 @@ public final class PendingEvents {
         time.ready(pending);
     }
 
-    /** Takes the turn away from a ready message, timer or task. It stays queued. */
+    /** Marks a message, timer or task as no longer ready. It stays queued. */
     public void withdraw(Pending pending) {
         if (pending.turn != null && !ready.remove(pending)) {
             atOnce.remove(pending);
@@ -145,14 +145,14 @@ public final class PendingEvents {
                 || pending instanceof Timer timer && timer.armed();
     }
 
-    /** Replaces a pending message by another one. */
+    /** Replaces a pending message with another. */
     public void replace(Message message, Message other) {
         history.created(other);
         other.dueNanos = message.dueNanos;
         network.replace(message, other);
     }
 
-    /** Removes everything that a crash of a node loses. */
+    /** Removes everything that is lost when a node crashes. */
     public void crashed(Node node) {
         timers.removeAll(node);
         ready.removeIf(pending -> pending.receiver().node() == node);

@@ -5,11 +5,11 @@ import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.world.Port;
 
 /**
- * The task that continues {@linkplain Preempt preempted} code. The task only names the step; the code of the step is
+ * The task that resumes {@linkplain Preempt preempted} code. The task only names the step; the step's code is
  * passed to {@link Port#ready}.
  */
 public final class Resumption extends NamedTask {
-    /** @param place the place at which the code was preempted */
+    /** @param place the source location at which the code was preempted */
     public Resumption(Endpoint owner, String place) {
         super(owner, TaskKind.RESUME_AT.label(place), false);
     }

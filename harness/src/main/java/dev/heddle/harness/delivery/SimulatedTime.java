@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Simulated time: every message and task takes a latency, every timer fires when it is due, and the earliest of them
+ * Simulated time: every message and task has a latency, every timer fires when it is due, and the earliest of them
  * happens next. {@link LatencyDraws} chooses the latencies.
  */
 public final class SimulatedTime extends TimeModel {
@@ -29,7 +29,7 @@ public final class SimulatedTime extends TimeModel {
     private Pending next;
     private long nextNanos;
 
-    /** The result of {@link #firstTimer()}. It is unknown if it is null or no longer armed. */
+    /** The result of {@link #firstTimer()}. Must be recomputed if null or no longer armed. */
     private Timer firstTimer;
 
     SimulatedTime(LatencyDraws latencies, StepContext context, Network network, List<Pending> ready, Timers timers) {
@@ -118,7 +118,7 @@ public final class SimulatedTime extends TimeModel {
         latencies.delayNext(from, to, nanos);
     }
 
-    /** Gives an actor no thread until the given time. */
+    /** Deschedules an actor until the given time. */
     public void hold(Endpoint actor, long untilNanos) {
         holds++;
         actor.heldUntilNanos = untilNanos;
@@ -147,13 +147,13 @@ public final class SimulatedTime extends TimeModel {
         return latencies.usesServices();
     }
 
-    /** Delays the next request or answer between a node and a service, which may already be on its way. */
+    /** Delays the next request or reply between a node and a service, which may already be in flight. */
     public void slowNextCall(Node node, long nanos) {
         calls().filter(call -> call.caller() == node).reduce(SimulatedTime::earlier)
                 .ifPresentOrElse(call -> call.dueNanos += nanos, () -> node.slowCallNanos = nanos);
     }
 
-    /** Returns the exchanges with services that are on their way. */
+    /** Returns the service requests and replies that are in flight. */
     private Stream<Pending> calls() {
         return Stream.concat(ready.stream(), IntStream.range(0, network.activeCount())
                 .mapToObj(channel -> network.active(channel).get(0))).filter(Pending::isServiceExchange);
@@ -177,7 +177,7 @@ public final class SimulatedTime extends TimeModel {
         firstTimer = null;
     }
 
-    /** Lets the network lose messages again, and forgets the stalls and delays of the last round. */
+    /** Re-enables message loss and clears the stalls and delays of the previous round. */
     public void beginRound(List<Node> nodes) {
         latencies.allowLosses();
         holds = 0;
@@ -206,7 +206,7 @@ public final class SimulatedTime extends TimeModel {
         pending.dueNanos = Math.max(due, pending.receiver().heldUntilNanos);
     }
 
-    /** Returns true if nothing else is due on the node of a ready message or timer before its turn. */
+    /** Returns true if a ready message or timer will run before anything else is due on its node. */
     @Override
     boolean runsOnArrival(Pending pending) {
         if (pending.receiver().heldUntilNanos > context.nowNanos()) {
@@ -239,7 +239,7 @@ public final class SimulatedTime extends TimeModel {
         return due;
     }
 
-    /** Sets the time at which a timer fires: at least a microsecond from now, so that time goes on. */
+    /** Sets the time at which a timer fires: at least a microsecond from now, so that time advances. */
     @Override
     void arm(Timer timer) {
         timer.dueNanos = Math.max(timer.deadlineNanos(), context.nowNanos() + NANOS_PER_MICRO);

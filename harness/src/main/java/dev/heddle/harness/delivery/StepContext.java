@@ -10,12 +10,13 @@ public final class StepContext {
 
     private static final int NOBODY = -1;
     /**
-     * The end of simulated time, in the year 2200. Its sum with any delay is positive or overflows to a negative number.
+     * The end of simulated time, in the year 2200. Adding any delay to it either gives a positive result or overflows
+     * to a negative number.
      */
     private static final long END_NANOS = 7_258_118_400_000_000_000L;
 
     /**
-     * The number of internal steps that count as one delivery, so that a limit of deliveries also ends an endless
+     * The number of internal steps that count as one delivery, so that a delivery limit also ends an endless
      * series of internal steps.
      */
     private static final int INTERNAL_STEPS_PER_DELIVERY = 15;
@@ -70,7 +71,7 @@ public final class StepContext {
         acted(receiver.node());
     }
 
-    /** Records that no code runs, unless a resumed thread is about to continue the step. */
+    /** Records that no code is running, unless a resumed thread is about to continue the step. */
     public void end() {
         if (!threads.isHandingOver()) {
             running = null;
@@ -78,40 +79,40 @@ public final class StepContext {
         }
     }
 
-    /** Returns the message, timer or task that the running code handles, or null. */
+    /** Returns the message, timer or task that the running code is handling, or null. */
     public Pending handled() {
         return handled;
     }
 
-    /** Sets the acting node of the step. */
+    /** Sets the node that acts in this step. */
     public void acted(Node node) {
         acted = node.index();
     }
 
-    /** Records that code of the application runs in this step. */
+    /** Records that application code runs in this step. */
     public void runsApplication() {
         ranApplication = true;
     }
 
-    /** Returns false if this step has only passed messages on, or run the actors and tasks of libraries. */
+    /** Returns false if this step has only forwarded messages or run library actors and tasks. */
     public boolean ranApplication() {
         return ranApplication;
     }
 
-    /** Advances the clock to a time, unless the time is in the past. */
+    /** Advances the clock to the given time, unless it is in the past. */
     public void advanceTo(long nanos) {
         nowNanos = Math.max(nowNanos, bounded(nanos));
     }
 
     /**
-     * Returns the time, limited to the end of simulated time. A negative time is an overflow, for example after a sleep
-     * of {@code Long.MAX_VALUE} milliseconds.
+     * Returns the time, clamped to the end of simulated time. A negative time indicates overflow, for example after a
+     * sleep of {@code Long.MAX_VALUE} milliseconds.
      */
     static long bounded(long nanos) {
         return nanos < 0 ? END_NANOS : Math.min(nanos, END_NANOS);
     }
 
-    /** @param internal true for a step of a library's bookkeeping */
+    /** @param internal true for a library's bookkeeping step */
     public void countDelivery(boolean internal) {
         if (!internal || ++internalSteps % INTERNAL_STEPS_PER_DELIVERY == 0) {
             deliveries++;
@@ -149,7 +150,7 @@ public final class StepContext {
         return running;
     }
 
-    /** Returns the random numbers for the running code. */
+    /** Returns the random source for the running code. */
     public NodeRandom random() {
         NodeRandom random = running == null || running.node() == null ? ownerless : running.node().random();
         if (deviations.areEnabled() && running != null) {

@@ -4,7 +4,9 @@ import dev.heddle.harness.event.Run;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.Event;
 
-/** Work within a node that is not a message: the body of a future, the start of an actor, a thread that continues. */
+/**
+ * Work within a node that is not a message: the body of a future, the start of an actor, or the resumption of a thread.
+ */
 public abstract non-sealed class Task extends Pending {
     /** The label of a task that was submitted to a pool. */
     public static final String FUTURE = TaskKind.FUTURE.label();

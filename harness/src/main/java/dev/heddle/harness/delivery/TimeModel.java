@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The rule that decides when messages arrive, timers fire and tasks run: {@link AsynchronousTime} or {@link
- * SimulatedTime}. Times are nanoseconds of the simulated clock.
+ * SimulatedTime}. Times are nanoseconds on the simulated clock.
  */
 public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Returns the number of messages, timers and tasks that can be delivered next. */
@@ -18,10 +18,10 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Returns true if the model lets a pending message, timer or task be the next step. */
     public abstract boolean allows(Pending pending);
 
-    /** Returns the step that the model puts before an event of a schedule, or null if the event is next. */
+    /** Returns the step that the model runs before a schedule event, or null if the event is next. */
     public abstract Action dueBefore(Event event);
 
-    /** Returns true if the time of an event of a schedule has passed. */
+    /** Returns true if the time of a schedule event has passed. */
     public abstract boolean isLate(Event event);
 
     /**
@@ -32,7 +32,7 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Returns the timer that is due first, or null. Called only if there is no {@link #oldest} step. */
     public abstract Timer dueFirst();
 
-    /** Returns true if a message or timer that is ready on its arrival is handled in the same step. */
+    /** Returns true if a message or timer that is ready on arrival is handled in the same step. */
     abstract boolean runsOnArrival(Pending pending);
 
     /** Returns true if something else could run while the running code is preempted. */
@@ -40,7 +40,7 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
 
     /**
      * Returns an action with a time in the range {@code [from, end)}, or null if the range is empty. Asynchronous time
-     * returns the action unchanged, because its schedules have no times.
+     * returns the action unchanged, because its schedules have no timestamps.
      */
     public abstract Action between(long from, long end, Action action);
 
@@ -58,7 +58,7 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Sets the time at which a timer fires. */
     void arm(Timer timer) {}
 
-    /** Sets the time at which a ready message, timer or task has its turn. */
+    /** Sets the time at which a ready message, timer or task runs. */
     void ready(Pending pending) {}
 
     /** Ends all pauses, losses and unusual latencies. */

@@ -3,7 +3,7 @@ package dev.heddle.harness.delivery;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.schedule.Event;
 
-/** An armed timer of an actor. The adapter arms a periodic timer again each time it fires. */
+/** An actor's armed timer. The adapter re-arms a periodic timer each time it fires. */
 public abstract non-sealed class Timer extends Pending {
     private final long deadlineNanos;
     int index = -1;
@@ -25,17 +25,17 @@ public abstract non-sealed class Timer extends Pending {
         return deadlineNanos;
     }
 
-    /** Returns true if the timer sends a message that is still handled if the timer is cancelled after its expiry. */
+    /** Returns true if the timer sends a message that is handled even if the timer is cancelled after it expires. */
     public boolean outlivesCancelling() {
         return false;
     }
 
-    /** Returns true if the timer is armed again each time it fires. */
+    /** Returns true if the timer is re-armed each time it fires. */
     public boolean isPeriodic() {
         return false;
     }
 
-    /** Returns true if code of the application ran in the step that armed the timer. */
+    /** Returns true if application code ran in the step that armed the timer. */
     public final boolean isOfApplication() {
         return ofApplication && !owner().node().isService();
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** The armed timers. Their order is the same in every run, but has no meaning. */
+/** The armed timers. Their order is the same in every run, but otherwise arbitrary. */
 public final class Timers {
     private final List<Timer> armed = new ArrayList<>();
     /** The armed timers in the order in which they are due. It is empty unless time is simulated. */
@@ -29,12 +29,12 @@ public final class Timers {
         armed.add(timer);
     }
 
-    /** Records that an armed timer has got its due time, which must not change while it is armed. */
+    /** Records that an armed timer has been assigned its due time, which must not change while it is armed. */
     void schedule(Timer timer) {
         byDueTime.add(timer);
     }
 
-    /** Returns the {@linkplain #schedule scheduled} timers, the one that is due first at the beginning. */
+    /** Returns the {@linkplain #schedule scheduled} timers, earliest first. */
     Iterable<Timer> byDueTime() {
         return byDueTime;
     }

@@ -8,13 +8,13 @@ public enum DiskError {
     READ,
     /** The next write or sync fails, without any effect. */
     WRITE,
-    /** At the next crash a part of the unsynced tail survives, and its last record is torn. */
+    /** At the next crash, part of the unsynced tail survives, and its last record is torn. */
     TORN,
 
-    /** No file can be created or grow until the node's next crash. */
+    /** No file can be created or extended until the node's next crash. */
     FULL;
 
-    /** Returns the name in schedules. */
+    /** Returns the name used in schedules. */
     public String id() {
         return name().toLowerCase(Locale.ROOT);
     }

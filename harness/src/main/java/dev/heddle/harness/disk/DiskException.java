@@ -6,12 +6,12 @@ import java.io.UncheckedIOException;
 /**
  * An injected disk error.
  *
- * <p>A node that stops because of it, or rethrows it, violates nothing.
+ * <p>A node that stops because of it, or rethrows it, does not violate any invariant.
  */
 public final class DiskException extends UncheckedIOException {
     private static final long serialVersionUID = 1;
 
-    /** The words by which an injected error is recognized. The JDK passes on nothing but the text of some errors. */
+    /** The marker that identifies an injected error. For some errors, the JDK propagates only the message. */
     public static final String INJECTED = "(injected by Heddle)";
 
     DiskException(String message) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * A point within a handler: after its k-th write or sync, before that call returns.
  *
- * @param count k, from 1
+ * @param count k, starting at 1
  */
 public record DiskPoint(Operation operation, int count) {
     /** The kind of disk operation that is counted. */
@@ -15,7 +15,7 @@ public record DiskPoint(Operation operation, int count) {
         /** The journal is synced. */
         SYNC;
 
-        /** Returns the name in schedules. */
+        /** Returns the name used in schedules. */
         public String id() {
             return name().toLowerCase(Locale.ROOT);
         }

@@ -45,8 +45,8 @@ public final class NodeDisk {
     }
 
     /**
-     * Keeps the first records and deletes the others. The deletion is durable at once and counts as a write. Stores use
-     * it to remove a {@link TornRecord}.
+     * Keeps the leading records and deletes the rest. The deletion is immediately durable and counts as a write. Stores
+     * use it to remove a {@link TornRecord}.
      */
     public void truncate(int kept) {
         if (mounted) {
@@ -95,7 +95,7 @@ public final class NodeDisk {
         return !due.isEmpty() && due.remove(error);
     }
 
-    /** Records that the node changes files. Unlike records, unforced files are lost only with the power. */
+    /** Records that the node changes files. Unlike records, unsynced file changes are lost only on power loss. */
     public void changesFiles() {
         hasFiles = true;
     }
@@ -142,7 +142,7 @@ public final class NodeDisk {
     }
 
     /**
-     * Crashes the node at a point of the handler that is about to run.
+     * Crashes the node at a point in the handler that is about to run.
      *
      * @param action called at the crash, to stop the node from having any further effect
      */
@@ -163,7 +163,7 @@ public final class NodeDisk {
     }
 
     /**
-     * Loses the unsynced tail, or only a part of it if a torn write was injected, and ignores writes until the next
+     * Discards the unsynced tail, or only part of it if a torn write was injected, and ignores writes until the next
      * mount.
      *
      * @param draw a random number that decides how much of a torn tail survives

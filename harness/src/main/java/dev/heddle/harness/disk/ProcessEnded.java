@@ -1,7 +1,7 @@
 package dev.heddle.harness.disk;
 
 /**
- * Aborts a handler if its node crashes or if it loops forever.
+ * An error that aborts a handler if its node crashes or the handler loops forever.
  *
  * <p>It is a {@link VirtualMachineError} because Scala's {@code NonFatal} does not match those in any version, so
  * supervision never sees it.

@@ -2,7 +2,7 @@ package dev.heddle.harness.event;
 
 import dev.heddle.harness.schedule.Event;
 
-/** A possible next step of an execution: a delivery, or something from outside the system. */
+/** A possible next step of an execution: a delivery, or an external event. */
 public interface Action {
 
     /** Returns the event that a schedule contains for this action. */

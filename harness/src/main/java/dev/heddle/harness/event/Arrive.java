@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Arrival of a message, or of the message of an expired timer, in a mailbox. The actor handles it in a later step,
+ * Arrival of a message, or of an expired timer's message, in a mailbox. The actor handles it in a later step,
  * which is a {@link Deliver} or {@link Fire} of the same message or timer. Without an {@code Arrive} event, the message
  * arrives and is handled in one step.
  */
@@ -57,7 +57,7 @@ public record Arrive(Handover handover) implements Event {
         return handover instanceof Deliver ? new Arrive(new Deliver(other)) : null;
     }
 
-    /** Returns the plain delivery, in which the actor handles the message at once. */
+    /** Returns the plain delivery, in which the actor handles the message immediately. */
     @Override
     public List<Event> milderForms() {
         return List.of(handover);

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * An intervention in simulated time: a command or fault that happens at a time. Everything that is due at that time or
- * before happens first.
+ * An intervention in simulated time: a command or fault that happens at a given time. Everything that is due at or
+ * before that time happens first.
  *
  * @param nanos the time since the beginning of the execution
  */
 public record At(long nanos, Event event) implements Event.External {
     /**
-     * Returns the parser of such events.
+     * Returns the parser for such events.
      *
-     * @param events the events that can happen at a time
+     * @param events the events that can have a timestamp
      */
     public static Verb verb(Vocabulary events) {
         return new Verb("at 14.2s crash n1", (form, rest) -> {
@@ -30,7 +30,7 @@ public record At(long nanos, Event event) implements Event.External {
         });
     }
 
-    /** Returns the event without its time. */
+    /** Returns the event without its timestamp. */
     public static Event plain(Event event) {
         return event instanceof At at ? at.event : event;
     }

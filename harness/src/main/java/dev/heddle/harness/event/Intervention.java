@@ -3,9 +3,9 @@ package dev.heddle.harness.event;
 import dev.heddle.harness.schedule.Event;
 
 /**
- * An action that happens at a time.
+ * An action that happens at a specific time.
  *
- * @param nanos the time since the beginning of the execution
+ * @param nanos the time since the start of the execution
  */
 public record Intervention(long nanos, Action action) implements Action {
 

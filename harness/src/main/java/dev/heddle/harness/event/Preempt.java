@@ -8,8 +8,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * A preemption: the next time that an actor, one of its tasks or a thread reaches a source location in the code, it stops there
- * for a moment, and others run.
+ * A preemption: the next time that an actor, one of its tasks or a thread reaches a source location, it pauses there
+ * briefly while others run.
  *
  * @param place a source file and a line, such as {@code Cache.java:41}
  * @param occurrence 1 for the next operation on that line, 2 for the one after it, and so on
@@ -47,7 +47,8 @@ public record Preempt(String owner, String place, int occurrence) implements Eve
     }
 
     /**
-     * Returns preemptions at earlier occurrences. With these, a schedule needs fewer steps that only pass the place.
+     * Returns preemptions at earlier occurrences. With these, a schedule needs fewer steps that merely pass through the
+     * location.
      */
     @Override
     public List<Event> milderForms() {

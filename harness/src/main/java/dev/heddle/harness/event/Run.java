@@ -35,7 +35,7 @@ public record Run(String owner, String task, int occurrence) implements Handover
         return TaskKind.of(task);
     }
 
-    /** Returns the place at which this task continues preempted code, or null for other tasks. */
+    /** Returns the source location at which this task resumes preempted code, or null for other tasks. */
     public String resumesAt() {
         return kind() == TaskKind.RESUME_AT ? TaskKind.RESUME_AT.subject(task) : null;
     }

@@ -2,7 +2,7 @@ package dev.heddle.harness.event;
 
 /**
  * The kinds of task that Heddle creates, with their labels in schedules. A label is part of the schedule format, so
- * changing one invalidates saved schedules. Explanations have their own words for each kind.
+ * changing one invalidates saved schedules. Explanations use their own wording for each kind.
  */
 public enum TaskKind {
     /** The start of an actor or a thread. */
@@ -12,11 +12,11 @@ public enum TaskKind {
     SUPERVISION("supervision"),
     /** A task that was submitted to a pool. */
     FUTURE("Future"),
-    /** The continuation of a thread that has waited. */
+    /** The continuation of a thread after a wait. */
     RESUME("resume"),
     /** The continuation of preempted code. The subject is its source location. */
     RESUME_AT("resume at "),
-    /** The completion of an asynchronous call to a stand-in. The subject is the call. */
+    /** The completion of an asynchronous call to a fake. The subject is the call. */
     CALLBACK("callback of "),
     /** A statement on its way to a database, and its result on the way back. The subject is its summary. */
     SQL("sql "),
@@ -34,7 +34,7 @@ public enum TaskKind {
         this.keyword = keyword;
     }
 
-    /** Returns the kind of the task that has a label. */
+    /** Returns the task kind for the given label. */
     static TaskKind of(String label) {
         for (TaskKind kind : ALL) {
             if (kind.keyword.endsWith(" ") ? label.startsWith(kind.keyword) : label.equals(kind.keyword)) {

@@ -1,6 +1,6 @@
 package dev.heddle.harness.event;
 
-/** The kinds of timer that explanations tell apart, with their labels in schedules. See {@link TaskKind}. */
+/** The kinds of timer that explanations distinguish, with their labels in schedules. See {@link TaskKind}. */
 public enum TimerKind {
     /** The start of a main thread. */
     MAIN("main"),
@@ -23,7 +23,7 @@ public enum TimerKind {
         this.label = label;
     }
 
-    /** Returns the kind of the timer that has a label. */
+    /** Returns the timer kind for the given label. */
     static TimerKind of(String label) {
         for (TimerKind kind : ALL) {
             if (kind.label.equals(label)) {

@@ -1,2 +1,2 @@
-/** The events of a schedule that name steps: deliveries, their times, and deviations from their order. */
+/** The schedule events that refer to steps: deliveries, their times, and deviations from their order. */
 package dev.heddle.harness.event;

@@ -10,7 +10,7 @@ import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A client sends a command. Its delivery is a separate event. */
+/** A command sent by a client. Its delivery is a separate event. */
 public record Command(String client, String node, String text) implements ExternalAction {
     public static final Verb VERB = new Verb("command c1 -> n1 TEXT", (form, rest) -> {
         int start = form.textStart(rest);
@@ -33,7 +33,7 @@ public record Command(String client, String node, String text) implements Extern
         return startsSession() ? node + " begins a session" : client + " asks " + node + " to " + shown.apply(text);
     }
 
-    /** Returns true if the receiver is a client that is code, and runs that code. */
+    /** Returns true if the receiver is a client implemented in code, so that the command runs that code. */
     public boolean startsSession() {
         return SessionPlan.parse(text).isPresent();
     }

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Begins the recovery phase: the last phase of an execution or of a round, in which the system runs without faults.
+ * The start of the recovery phase: the last phase of an execution or of a round, in which the system runs without
+ * faults.
  *
- * <p>The steps of the recovery phase follow a fixed rule, so schedules do not contain them and a replay computes them again.
+ * <p>The steps of the recovery phase follow a fixed rule, so schedules do not contain them and a replay recomputes
+ * them.
  *
- * @param millis the longest simulated time of the recovery phase, in milliseconds
+ * @param millis the maximum simulated duration of the recovery phase, in milliseconds
  */
 public record Settle(int millis) implements LastEvent {
     public static final Verb VERB = new Verb("settle 10s", (form, rest) -> new Settle(millis(form, rest)));

@@ -6,9 +6,9 @@ import dev.heddle.harness.secret.Secrets;
 
 /**
  * An exception in code that the user wrote for the harness, such as a workload, a view, a message text or an invariant.
- * It is neither a failure of the target nor of Heddle.
+ * It is not a failure of the target or of Heddle.
  *
- * <p>It is a {@link VirtualMachineError} so that no supervisor or other handler catches it on the way.
+ * <p>It is a {@link VirtualMachineError} so that no supervisor or other handler catches it as it propagates.
  */
 public final class HookError extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
@@ -20,7 +20,7 @@ public final class HookError extends VirtualMachineError {
         initCause(cause);
     }
 
-    /** @param hook the name that the user knows, such as {@code Commands.next} */
+    /** @param hook the user-facing name, such as {@code Commands.next} */
     public static HookError threw(String hook, Throwable thrown) {
         Throwable readable = UnreadableException.unlessReadable(thrown);
         String message = MissingClass.of(readable)
@@ -40,7 +40,10 @@ public final class HookError extends VirtualMachineError {
         return new HookError(hook + " " + did, null);
     }
 
-    /** Marks an error that ends a whole run of existing tests instead of rejecting one test. Returns this error. */
+    /**
+     * Marks this error as ending the whole run of existing tests, instead of making one test unsupported. Returns this
+     * error.
+     */
     public HookError fatal() {
         fatal = true;
         return this;

@@ -11,7 +11,7 @@ public final class InjectedException extends RuntimeException {
         super("injected by Heddle as the handler was entered");
     }
 
-    /** Returns true if the chain of causes contains an {@code InjectedException} or a {@link DiskException}. */
+    /** Returns true if the cause chain contains an {@code InjectedException} or a {@link DiskException}. */
     public static boolean causes(Throwable thrown) {
         return CauseChain.anyMatch(
                 thrown, cause -> cause instanceof InjectedException || cause instanceof DiskException.Cause

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Describes a {@link NoClassDefFoundError} with its fix. */
+/** A description of a {@link NoClassDefFoundError} and how to fix it. */
 public final class MissingClass {
     private static final Pattern TYPED_ACTORS = Pattern.compile("(?:org\\.apache\\.)?(akka|pekko)\\.actor\\.typed\\.");
 
@@ -12,7 +12,7 @@ public final class MissingClass {
 
     /** Returns the name of the class that is not on the classpath, or empty if another error was thrown. */
     public static Optional<String> of(Throwable thrown) {
-        // If a class cannot be initialized, the message is a sentence.
+        // If a class cannot be initialized, the message is a sentence, not a class name.
         return thrown instanceof NoClassDefFoundError && thrown.getMessage() != null
                 && thrown.getMessage().indexOf(' ') < 0
                         ? Optional.of(thrown.getMessage().replace('/', '.'))

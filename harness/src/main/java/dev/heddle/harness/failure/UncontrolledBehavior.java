@@ -15,12 +15,12 @@ import java.util.stream.Stream;
  *
  * @param action one line that describes the action and its origin. Its subject, if any, is the actor or thread.
  * @param remedy one line that describes the fix
- * @param culprit an exception whose stack trace shows the place
- * @param exceedsLimit true if the code has used too much time, memory or steps, as a livelock does; false if it needs
+ * @param culprit an exception whose stack trace shows the source location
+ * @param exceedsLimit true if the code exceeded a time, memory or step limit, as a livelock does; false if it needs
  *     something that Heddle does not simulate
  */
 public record UncontrolledBehavior(Clause action, String remedy, Throwable culprit, boolean exceedsLimit) {
-    /** The words by which the exception of a refused call is recognized, even if a library has wrapped its text. */
+    /** The marker that identifies the exception from a blocked call, even if a library has wrapped its message. */
     public static final String REFUSED = "(refused by Heddle)";
 
     private static final int MAX_LINES = 200;
@@ -39,22 +39,22 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
     public static UncontrolledBehavior by(String actor, String what, String remedy, boolean exceedsLimit) {
         Clause action = Clause.of("%s %s", Clause.subject(actor), what);
         IllegalStateException culprit = new IllegalStateException(actor + " " + what);
-        // The stack should begin where the action was refused.
+        // The stack trace should start where the action was blocked.
         culprit.setStackTrace(Stream.of(culprit.getStackTrace()).skip(1).toArray(StackTraceElement[]::new));
         return new UncontrolledBehavior(action, remedy, culprit, exceedsLimit);
     }
 
-    /** Describes code that has used too much time, memory or steps. */
+    /** Describes code that exceeded a time, memory or step limit. */
     public static UncontrolledBehavior overLimit(String what, String remedy, Throwable culprit) {
         return new UncontrolledBehavior(Clause.value(what), remedy, culprit, true);
     }
 
-    /** Returns the action in one line. */
+    /** Returns a one-line description of the action. */
     public String what() {
         return action.words();
     }
 
-    /** Returns true if an exception, or one of its causes, comes from a refused call. */
+    /** Returns true if an exception, or one of its causes, comes from a blocked call. */
     public static boolean isRefusal(Throwable thrown) {
         return CauseChain.anyMatch(thrown,
                 cause -> CauseChain.says(cause, REFUSED) || cause instanceof UnsatisfiedLinkError);
@@ -74,12 +74,12 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
         }
     }
 
-    /** Returns true if a thread is still running the code that is to blame. */
+    /** Returns true if a thread is still running the offending code. */
     public boolean hangs() {
         return culprit instanceof HangingThread;
     }
 
-    /** Returns the stack trace of the behavior, one frame a line. */
+    /** Returns the stack trace of the behavior, one frame per line. */
     public List<String> stack() {
         List<String> lines = new ArrayList<>();
         for (Throwable t = culprit; t != null && lines.size() < MAX_LINES; t = t.getCause()) {
@@ -94,7 +94,7 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
         return Stream.concat(Stream.of("fix: " + remedy), stack().stream()).map(line -> "  " + line).toList();
     }
 
-    /** Describes a step that sends in an endless loop. */
+    /** Describes a step that sends messages in an endless loop. */
     public static UncontrolledBehavior endless(String last, int count) {
         String what = "one step created " + count + " messages, timers and tasks; the last one is " + last;
         return overLimit(what, "make the handler return: it creates them in an endless loop", new Throwable(what));

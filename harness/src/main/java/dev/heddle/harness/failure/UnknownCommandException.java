@@ -1,6 +1,6 @@
 package dev.heddle.harness.failure;
 
-/** Thrown if a string is not a command of the target. The message is shown to the user. */
+/** Thrown if a string is not a valid command for the target. The message is shown to the user. */
 public final class UnknownCommandException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

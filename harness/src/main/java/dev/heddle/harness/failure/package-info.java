@@ -1,2 +1,2 @@
-/** The ways in which code fails without violating a property: mistakes in a scenario, and refusals. */
+/** Failures that are not property violations: scenario errors and blocked calls. */
 package dev.heddle.harness.failure;

@@ -16,11 +16,11 @@ import java.util.function.UnaryOperator;
 /**
  * Crash of a node, which loses its volatile state and unsynced records.
  *
- * @param losesPower false if the process is killed, so that its files stay and its connections are reset; true if the
- *     machine loses power, so that unforced changes of files may be lost and the connections fall silent
+ * @param losesPower false if the process is killed, so that its files are kept and its connections are reset; true if
+ *     the machine loses power, so that unsynced file changes may be lost and the connections go silent
  */
 public record Crash(String node, boolean losesPower) implements NodeAction {
-    /** The end of the line of a crash that is a power loss. */
+    /** The suffix that marks a crash line as a power loss. */
     static final String POWER_LOSS = " with power loss";
 
     private static final Move KILL = new Move.WhileBusy("crash", 0.0005, 0.025) {

@@ -73,7 +73,7 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
         }
         Node node = pending.receiver().node();
         if (node != null && node.disk().hasFiles() && rng.chance(0.5)) {
-            // One step can have many operations on files, such as all those of a snapshot.
+            // One step can perform many file operations, for example to write a snapshot.
             count = (int) rng.nextLogUniform(1, MAX_COUNT_OF_FILES);
         }
         return attempt(world, pending, new DiskPoint(operation, count), losesPower);

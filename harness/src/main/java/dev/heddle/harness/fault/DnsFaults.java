@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The failures of the name server that one node asks. Their length counts from the next lookup. Names in the JDK's
+ * Failures of the name server that one node uses. Their duration is measured from the next lookup. Names in the JDK's
  * cache still resolve.
  */
 final class DnsFaults {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A fault that can be switched on. It is configured only in its declaration, and {@link Faults} lists it. */
+/** A fault that can be enabled. It is configured only in its declaration, and {@link Faults} lists it. */
 public final class FaultKind {
     private final String id;
     private final List<Verb> verbs;
@@ -21,13 +21,13 @@ public final class FaultKind {
     private Severity severity = Severity.COMMON;
     private Predicate<World> hasSubject = world -> true;
 
-    /** The group that decides which options switch a fault on. */
+    /** The category that determines which options enable a fault. */
     private enum Severity {
         /** A fault that every target is expected to tolerate. */
         COMMON,
         /** A fault that may break a correct target. Enabled by name, by {@code all}, or by the target itself. */
         HARSH,
-        /** Tolerated by hardly any target; on only by name. */
+        /** A fault that hardly any target tolerates. Enabled only by name. */
         BYZANTINE
     }
 
@@ -35,7 +35,7 @@ public final class FaultKind {
      * Creates a fault that applies to every kind of network.
      *
      * @param id the name on the command line
-     * @param verbs the parsers of its event lines
+     * @param verbs the parsers for its event lines
      * @param moves the moves that cause the fault
      */
     FaultKind(String id, List<Verb> verbs, List<Move> moves) {
@@ -54,7 +54,7 @@ public final class FaultKind {
         return new FaultKind(id, List.of(), List.of()).with(impairments).harsh();
     }
 
-    /** Returns this fault, which also hits the packets of sockets in these ways. */
+    /** Returns this fault, extended with the given socket packet impairments. */
     FaultKind with(Impairment... more) {
         impairments = List.of(more);
         return this;
@@ -72,25 +72,25 @@ public final class FaultKind {
         return this;
     }
 
-    /** Returns this fault, switched on only on request because a correct target may fail to tolerate it. */
+    /** Returns this fault, enabled only on request because a correct target may fail to tolerate it. */
     FaultKind harsh() {
         severity = Severity.HARSH;
         return this;
     }
 
-    /** Returns this fault, switched on only by name because hardly any target tolerates it. */
+    /** Returns this fault, enabled only by name because hardly any target tolerates it. */
     FaultKind byzantine() {
         severity = Severity.BYZANTINE;
         return this;
     }
 
-    /** Returns this fault, which acts only in executions that meet a condition. */
+    /** Returns this fault, taking effect only in executions that meet a condition. */
     FaultKind actingIf(Predicate<World> condition) {
         hasSubject = condition;
         return this;
     }
 
-    /** Returns false if an execution that has ended had nothing that the fault acts on, such as a disk. */
+    /** Returns false if a finished execution had nothing for the fault to act on, such as a disk. */
     boolean canHaveActed(World world) {
         return hasSubject.test(world);
     }
@@ -100,7 +100,7 @@ public final class FaultKind {
         return id;
     }
 
-    /** Returns the parsers of the fault's event lines. */
+    /** Returns the parsers for the fault's event lines. */
     public List<Verb> verbs() {
         return verbs;
     }
@@ -110,12 +110,12 @@ public final class FaultKind {
         return moves;
     }
 
-    /** Returns the ways in which the fault hits the packets of sockets. */
+    /** Returns the impairments that the fault applies to socket packets. */
     public List<Impairment> impairments() {
         return impairments;
     }
 
-    /** Returns the names of the moves and the impairments, by which users set their weights. */
+    /** Returns the names of the moves and impairments, which users refer to when setting weights. */
     public List<String> weightNames() {
         return Stream.concat(moves.stream().map(Move::name), impairments.stream().map(Impairment::id)).toList();
     }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /** The list of all faults. */
 public final class Faults {
-    /** A pause, as in a garbage collection. The node handles nothing, but its clocks keep running. */
+    /** A pause, as in garbage collection. The node handles nothing, but its clocks keep running. */
     public static final FaultKind PAUSE = new Type("pause", "%s pauses for %s", Victims.ANY_NODE,
             (world, node, nanos) -> world.time().pause(node, world.nowNanos() + nanos))
             .atRandom(0.0005, 0.025, 10, world -> true);
@@ -77,7 +77,7 @@ public final class Faults {
             Stream.concat(ALL.stream().flatMap(kind -> kind.verbs().stream()), NetworkFault.VERBS.stream()))
             .toList());
 
-    /** The parsers of all events that a schedule can contain. */
+    /** The parsers for all events that a schedule can contain. */
     public static final Vocabulary VOCABULARY = new Vocabulary(Stream.concat(
             Stream.of(Boot.VERB, Deliver.VERB, Fire.VERB, Arrive.OF_MESSAGE, Arrive.OF_TIMER, Run.VERB,
                     At.verb(INTERVENTIONS)),
@@ -91,7 +91,7 @@ public final class Faults {
         return those(kind -> kind.existsOn(network) && kind.isCommon());
     }
 
-    /** Returns all faults on a network except those that are switched on by name only. */
+    /** Returns all faults on a network except those that are enabled only by name. */
     public static Set<FaultKind> all(NetworkKind network) {
         return those(kind -> kind.existsOn(network) && !kind.isByzantine());
     }
@@ -102,7 +102,7 @@ public final class Faults {
     }
 
     /**
-     * Returns the fault with a name. The name of a move, such as {@code recover}, stands for its fault.
+     * Returns the fault with the given name. The name of a move, such as {@code recover}, stands for its fault.
      *
      * @throws IllegalArgumentException if there is no such fault
      */
@@ -111,18 +111,18 @@ public final class Faults {
                 .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + name + "'"));
     }
 
-    /** Returns the moves of some faults, except those that have been given the weight 0. */
+    /** Returns the moves of the given faults, except those with a weight of 0. */
     public static Set<Move> moves(Set<FaultKind> kinds, Map<String, Double> weights) {
         return kinds.stream().flatMap(kind -> kind.moves().stream())
                 .filter(move -> weights.getOrDefault(move.name(), 1.0) > 0).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the fault that a move belongs to, by the move's name; empty if the move is not a fault. */
+    /** Returns the fault that the named move belongs to, or empty if the move is not a fault. */
     public static Optional<FaultKind> ofMove(String name) {
         return ALL.stream().filter(kind -> kind.weightNames().contains(name)).findFirst();
     }
 
-    /** Returns the names of the faults that have acted in an execution of a search, which has ended. */
+    /** Returns the names of the faults that took effect in a finished execution of a search. */
     public static SortedSet<String> actedIn(World world) {
         Set<String> chosen = world.history().faultMoves();
         SortedSet<String> acted = new TreeSet<>();

@@ -11,15 +11,15 @@ import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A fault of a node while it handles a message, timer or task. */
+/** A fault that hits a node while it handles a message, timer or task. */
 public interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery {
-    /** Returns the delivery that the fault disturbs. */
+    /** Returns the delivery that the fault disrupts. */
     Handover during();
 
     /** Returns the same fault during another delivery. */
     HandoverFault during(Handover other);
 
-    /** Returns the words for this fault, given those for the delivery. */
+    /** Returns the description of this fault, given the description of the delivery. */
     String wordsDuring(String delivery);
 
     @Override

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A short stall in simulated time: an actor and its tasks, or a thread, get no processor. A stall does not count as a
+ * A short stall in simulated time: an actor and its tasks, or a thread, are descheduled. A stall does not count as a
  * fault, because stalls happen on every machine.
  *
  * @param millis the length of the stall, in milliseconds
@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 public record Hold(String owner, long millis) implements ExternalAction {
     private static final int NANOS_PER_MILLI = 1_000_000;
     /**
-     * The maximum number of stalls in a round. More stalls could add up to a time that a correct program does not allow
+     * The maximum number of stalls in a round. More stalls could add up to a longer delay than a correct program allows
      * for.
      */
     private static final int MAX_PER_ROUND = 3;

@@ -53,7 +53,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
         return BlockedReason.ofMessage(message(), world);
     }
 
-    /** A fault of a pending message. The event is created lazily, because it needs the message's text. */
+    /** A fault that affects a pending message. The event is created lazily, because it needs the message's text. */
     record OnMessage(Message message, Consumer<World> effect, Function<Envelope, Event> event) implements Effect {
         @Override
         public void applyTo(World world) {
@@ -71,7 +71,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
         }
     }
 
-    /** Generates the fault for one of the messages that could be delivered next. */
+    /** A move that generates the fault for one of the messages that could be delivered next. */
     final class AnyMessage extends Move {
         private final BiFunction<Message, Rng, Action> action;
 

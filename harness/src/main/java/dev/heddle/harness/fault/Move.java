@@ -59,12 +59,12 @@ public abstract class Move {
     /**
      * Returns the i-th action, or null if it turns out not to be possible.
      *
-     * @param rng draws the details that the index leaves open
+     * @param rng draws the details that the index does not determine
      */
     public abstract Action at(World world, int i, Rng rng);
 
     /**
-     * Returns the fault of this move that hits a node just before it gets a message or ends a call, or null if the move
+     * Returns this move's fault for a node just before it receives a message or completes a call, or null if the move
      * has no such fault.
      */
     public ExternalAction before(Pending call, Rng rng) {

@@ -21,20 +21,20 @@ import java.util.stream.Stream;
  * An {@link Impairment} of the packets from one node to another.
  *
  * @param amount a number in the impairment's unit, or 0 if it has none
- * @param packet the place of the first packet that it can hit, where 1 is the next
+ * @param packet the position of the first packet that it can affect, where 1 is the next
  */
 public record NetworkFault(Impairment impairment, String from, String to, long amount, int packet)
         implements ExternalAction {
-    /** A peer whose machine answers, but whose program does not. */
+    /** A peer whose machine responds, but whose program does not. */
     static final FaultKind HANG = FaultKind.of("hang", Impairment.HANG, Impairment.STALL_REPLY);
 
-    /** A connection whose packets are dropped, so that neither end learns of its end. */
+    /** A connection whose packets are dropped, so that neither side notices that it is dead. */
     static final FaultKind HALF_OPEN = FaultKind.of("half-open",
             Impairment.LOSE_CONNECT, Impairment.LOSE_CLOSE, Impairment.BLACK_HOLE, Impairment.FORGET_IDLE);
 
     static final FaultKind HTTP_ERROR = FaultKind.of("http-error", Impairment.ERROR_BEFORE, Impairment.ERROR_AFTER);
 
-    /** The impairments that need no fault. */
+    /** The impairments that occur even without a fault. */
     public static final List<Impairment> ORDINARY =
             Stream.of(Impairment.values()).filter(Impairment::isOrdinary).toList();
 
@@ -87,7 +87,7 @@ public record NetworkFault(Impairment impairment, String from, String to, long a
         return new NetworkFault(impairment, packet.source().name(), packet.destination().name(), amount, 1);
     }
 
-    /** Draws any byte, but favors the boundaries at which parsers change their state. */
+    /** Draws a random byte offset, but favors the boundaries at which parsers change state. */
     private static int drawCut(Packet packet, int least, Rng rng) {
         int last = packet.length() - 1;
         int cut = switch (rng.nextInt(4)) {
@@ -99,7 +99,7 @@ public record NetworkFault(Impairment impairment, String from, String to, long a
         return Math.max(least, Math.min(cut, last));
     }
 
-    /** Returns this fault for another place among the packets. */
+    /** Returns this fault for a different packet position. */
     public NetworkFault atPacket(int place) {
         return new NetworkFault(impairment, from, to, amount, place);
     }
@@ -146,7 +146,7 @@ public record NetworkFault(Impairment impairment, String from, String to, long a
         return impairment.isImmediate() ? List.of() : List.of(this);
     }
 
-    /** Returns false for the connections of a client, which are the application's concern. */
+    /** Returns false for client connections, which are the application's concern. */
     @Override
     public boolean hitsServers(World world) {
         return ExternalAction.super.hitsServers(world)

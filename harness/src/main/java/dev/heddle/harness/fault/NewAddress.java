@@ -8,7 +8,10 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 
-/** A host that comes back with another IP address after its next restart, as a pod does. Its names follow it. */
+/**
+ * A host that comes back with a different IP address after its next restart, as a pod does. Its hostnames then resolve
+ * to the new address.
+ */
 record NewAddress(String node) implements NodeAction {
     private static final String ID = "new-address";
     private static final int MAX_MOVES = 100;
@@ -40,7 +43,7 @@ record NewAddress(String node) implements NodeAction {
         return node + " will have a new IP address after its next restart";
     }
 
-    /** Returns false, because only the restart counts as a fault of a server. */
+    /** Returns false, because only the restart counts as a server fault. */
     @Override
     public boolean hitsServers(World world) {
         return false;

@@ -7,7 +7,7 @@ import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Several nodes crash at the same moment, as when a rack loses power. A schedule contains a {@link Crash} for each. */
+/** A simultaneous crash of several nodes, as when a rack loses power. A schedule contains a {@link Crash} for each. */
 public final class Outage {
     private static final Move MOVE = new Move.WhileBusy("outage", 0.0005, 0.025) {
         @Override

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
-/** Network partitions: cuts links between nodes, one way or both, and heals them. */
+/** The network partition fault, which cuts links between nodes, in one or both directions, and heals them. */
 public final class PartitionFault {
-    /** The maximum number of nodes that are assigned a side at random, so that the number of splits fits an int. */
+    /** The maximum number of nodes that are assigned a side at random, so that the number of splits fits in an int. */
     private static final int MAX_CHOSEN = 20;
 
     private static final Move CUT = new Move.WhileBusy("cut", 0.001, 0.05) {
@@ -125,7 +125,7 @@ public final class PartitionFault {
         }
     }
 
-    /** Heals the link from one node to another. */
+    /** An event that heals the link from one node to another. */
     public record Heal(String from, String to) implements LinkAction {
         @Override
         public String line() {
@@ -158,7 +158,7 @@ public final class PartitionFault {
         }
     }
 
-    /** Heals every link that is cut but not severed. */
+    /** An event that heals every link that is cut but not severed. */
     public record HealAll() implements ExternalAction {
         @Override
         public String line() {
@@ -196,7 +196,7 @@ public final class PartitionFault {
         }
     }
 
-    /** Cuts all links between nodes of different groups, both ways. */
+    /** An event that cuts all links between nodes in different groups, in both directions. */
     public record Partition(List<List<String>> groups) implements ExternalAction {
         public Partition {
             groups = groups.stream().map(List::copyOf).toList();

@@ -22,10 +22,10 @@ import java.util.stream.IntStream;
  * stored nothing.
  *
  * <p>The fault has two forms. A {@link ThrowFault} fails the call that is due now. A search rarely hits that moment if
- * calls are a small share of all events. So this record marks one of the node's next calls in advance, and that call
+ * calls are a small fraction of all events. So this record marks one of the node's next calls in advance, and that call
  * fails whenever it happens.
  *
- * @param call the number of the failing request or answer, where 1 is the next
+ * @param call the number of the failing request or reply, where 1 is the next
  */
 record ServiceFault(String node, int call) implements NodeAction {
 
@@ -98,7 +98,7 @@ record ServiceFault(String node, int call) implements NodeAction {
         return world.nodes().stream().filter(node -> node.up() && node.limitsConnections()).toList();
     }
 
-    /** Returns the calls that can end now. In simulated time, that is at most the call that is due next. */
+    /** Returns the calls that can complete now. In simulated time, that is at most the call that is due next. */
     private static List<Pending> calls(World world) {
         return world.ready().stream()
                 .filter(Pending::isServiceExchange)

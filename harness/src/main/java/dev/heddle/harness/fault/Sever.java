@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Cuts the link from one node to another for good: neither {@code heal} nor the recovery phase restores it. Fuzzing always
- * leaves a majority of nodes connected both ways; schedules written by hand need not.
+ * A permanent cut of the link from one node to another: neither {@code heal} nor the recovery phase restores it.
+ * Fuzzing always leaves a majority of nodes connected in both directions; handwritten schedules need not.
  */
 public record Sever(String from, String to) implements LinkAction {
     private static final Move MOVE = new Move.WhileBusy("sever", 0.001, 0.05) {

@@ -51,7 +51,7 @@ public record Shutdown(String node) implements NodeAction {
         ((NodeProcess) own.handle()).shutDown();
     }
 
-    /** A shutdown after which the node starts with another version. A node that is down stays down. */
+    /** A shutdown after which the node restarts with a different version. A node that is down stays down. */
     public record Upgrade(String node, AppVersion version) implements NodeAction {
         public static final Move FORWARD = move("upgrade", AppVersion.NEW);
         public static final Move BACK = move("roll-back", AppVersion.OLD);

@@ -12,11 +12,11 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sets a node's clocks ahead of the true time, or behind it. An offset of 0 corrects them. */
+/** A fault that sets a node's clocks ahead of or behind the true time. An offset of 0 corrects them. */
 record Skew(String node, long aheadMillis) implements NodeAction {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final Pattern REST = Pattern.compile("([^ ]+) (\\+0|[+-][1-9][0-9]{0,8})ms");
-    /** The share of actions that correct a clock. */
+    /** The fraction of actions that correct a clock. */
     private static final double CORRECTIONS = 0.25;
 
     private static final Move MOVE = new Move.WhileBusy("skew", 0.001, 0.05) {

@@ -11,7 +11,7 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 
-/** Injects a disk error that happens at the node's next read, write or crash, or fills its disk. */
+/** An injected disk error that happens at the node's next read, write or crash, or fills its disk. */
 record StorageError(String node, DiskError error) implements NodeAction {
     /** The errors that any disk can have. A disk with files can also be full. */
     private static final DiskError[] ERRORS = {DiskError.READ, DiskError.WRITE, DiskError.TORN};
@@ -25,7 +25,7 @@ record StorageError(String node, DiskError error) implements NodeAction {
         public Action at(World world, int i, Rng rng) {
             Node node = world.nodes().get(i / ERRORS.length);
             DiskError error = ERRORS[i % ERRORS.length];
-            // Files need no error to be torn, because each power loss may tear them.
+            // Files can be torn without an injected error, because any power loss may tear them.
             boolean fills = error == DiskError.TORN && node.disk().hasFiles();
             StorageError one = new StorageError(node.name(), fills ? DiskError.FULL : error);
             return one.possible(world) ? one : null;

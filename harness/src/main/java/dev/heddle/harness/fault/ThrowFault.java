@@ -10,7 +10,10 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 
-/** Throws an exception instead of running a handler. The delivery is lost, and supervision handles the exception. */
+/**
+ * A fault that throws an exception instead of running a handler. The delivery is lost, and supervision handles the
+ * exception.
+ */
 record ThrowFault(Handover during) implements HandoverFault {
     private static final String DURING = " during ";
     private static final Move MOVE = new Move("exception", 0.001, 0.1) {

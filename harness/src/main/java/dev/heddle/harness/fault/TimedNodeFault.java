@@ -16,15 +16,15 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A fault of one node that lasts for a while, such as {@code pause n1 3s}. It needs simulated timing. Its types are
+ * A single-node fault with a duration, such as {@code pause n1 3s}. It needs simulated timing. Its types are
  * defined in {@link Faults}.
  *
- * @param millis the length in milliseconds
+ * @param millis the duration in milliseconds
  */
 record TimedNodeFault(Type type, String node, long millis) implements NodeAction {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final double LONGEST_MILLIS = 60_000;
-    /** A fault at a call should outlast something, such as a lease or the interval between commits. */
+    /** A fault aimed at a call should be long enough to outlast, for example, a lease or a commit interval. */
     private static final long SHORTEST_AIMED_MILLIS = 3_000;
 
     /** The effect of a fault on a node that is up. */
@@ -37,13 +37,13 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
         ANY_NODE,
         /** All nodes except services, which call no other service. */
         CALLERS,
-        /** The fault names a server, which stays healthy. So it does not count as one of the servers' faults. */
+        /** The fault names a server, but that server stays healthy, so it does not count as a server fault. */
         CLIENTS_OF_SERVER
     }
 
     /**
      * @param word the first word of the fault's line in schedules
-     * @param sentence the format of its line in explanations; the arguments are the node and the length
+     * @param sentence the format of its line in explanations; the arguments are the node and the duration
      */
     record Type(String word, String sentence, Victims victims, Impact impact) {
         Verb verb() {
@@ -56,7 +56,7 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
             });
         }
 
-        /** Returns a fault with a random length of up to a minute. */
+        /** Returns a fault with a random duration of up to a minute. */
         TimedNodeFault draw(Node node, long shortestMillis, Rng rng) {
             return new TimedNodeFault(this, node.name(), (long) rng.nextLogUniform(shortestMillis, LONGEST_MILLIS));
         }

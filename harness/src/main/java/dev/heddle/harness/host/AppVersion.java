@@ -9,7 +9,7 @@ public enum AppVersion {
     OLD,
     NEW;
 
-    /** Returns the name in explanations, such as {@code the old version}. */
+    /** Returns the name used in explanations, such as {@code the old version}. */
     public String words() {
         return "the " + name().toLowerCase(Locale.ROOT) + " version";
     }

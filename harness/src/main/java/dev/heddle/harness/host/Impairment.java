@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The things that a network or a peer can do to the packets from one node to another. Each is a line of a schedule,
+ * The ways in which a network or a peer can disrupt the packets from one node to another. Each is a line in a schedule,
  * such as {@code split-write n1 -> n2 7 bytes}.
  */
 public enum Impairment {
@@ -32,7 +32,7 @@ public enum Impairment {
     ERROR_BEFORE(Unit.STATUS, "the next request from %s to %s has no effect, and gets the status %s"),
     ERROR_AFTER(Unit.STATUS, "the next request from %s to %s takes effect, but gets the status %s");
 
-    /** The meaning of the number that goes with an impairment. */
+    /** The meaning of an impairment's numeric argument. */
     public enum Unit {
         NONE, BYTES, MILLIS, STATUS
     }
@@ -45,7 +45,7 @@ public enum Impairment {
         this.words = words;
     }
 
-    /** Returns the name in schedules and weights, such as {@code split-write}. */
+    /** Returns the name used in schedules and weights, such as {@code split-write}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -54,12 +54,12 @@ public enum Impairment {
         return unit;
     }
 
-    /** Returns a sentence without a full stop. */
+    /** Returns a one-sentence description without a trailing period. */
     public String words(String from, String to, String amount) {
         return words.formatted(from, to, amount);
     }
 
-    /** Returns true if every correct program survives this, so that it is not a fault. */
+    /** Returns true if every correct program tolerates this impairment, so it is not a fault. */
     public boolean isOrdinary() {
         return this == SPLIT_WRITE || this == JOIN_WRITES || this == CHUNK_RESPONSE || this == LOSE_DATAGRAM;
     }
@@ -86,7 +86,7 @@ public enum Impairment {
         };
     }
 
-    /** Returns true if this hits open connections at once, and false if it waits for a packet. */
+    /** Returns true if this impairment affects open connections immediately, and false if it waits for a packet. */
     public boolean isImmediate() {
         return this == DISCONNECT || this == FORGET_IDLE;
     }

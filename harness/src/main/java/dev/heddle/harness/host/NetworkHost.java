@@ -3,7 +3,7 @@ package dev.heddle.harness.host;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A node as a host of the network: the changes of its address, and the state of its name server. */
+/** A node as a network host: its address changes and the state of its name server. */
 public final class NetworkHost {
     /** The ways in which a name server fails. */
     public enum DnsFailure {
@@ -15,7 +15,7 @@ public final class NetworkHost {
     private boolean willMove;
     private DnsFailure dnsFailure;
     private long dnsNanos;
-    /** The simulated time of the first lookup that has met the failure, or -1. */
+    /** The simulated time of the first lookup that hit the failure, or -1. */
     private long dnsSinceNanos;
     private boolean process;
     private boolean lookedUp;
@@ -41,7 +41,7 @@ public final class NetworkHost {
         madeContact = false;
     }
 
-    /** Records that the node runs a process, in all executions. Actors of a shared system have no address. */
+    /** Records that the node runs a process, in all executions. Actors in a shared system have no address. */
     public void markAsProcess() {
         process = true;
     }
@@ -59,19 +59,19 @@ public final class NetworkHost {
         return willMove;
     }
 
-    /** Returns the number of times that the host has got a new address. */
+    /** Returns the number of times the host's address has changed. */
     public int moves() {
         return moveNanos.size();
     }
 
-    /** Returns the value that {@link #moves} had at a simulated time. */
+    /** Returns the value that {@link #moves} had at the given simulated time. */
     public int movesAt(long nanos) {
         return (int) moveNanos.stream().filter(moved -> moved <= nanos).count();
     }
 
     /**
-     * Breaks the name server for some time. That time begins with the host's next lookup, because lookups are so rare
-     * that a failure at an independent time would seldom meet one.
+     * Breaks the name server for a period that starts with the host's next lookup, because lookups are so rare
+     * that a failure at an independent time would seldom hit one.
      */
     public void breakDns(DnsFailure failure, long nanos) {
         dnsFailure = failure;
@@ -83,7 +83,7 @@ public final class NetworkHost {
         dnsFailure = null;
     }
 
-    /** Records that the host asks its name server. Returns the failure of that lookup, or null. */
+    /** Records that the host queries its name server. Returns the failure of that lookup, or null. */
     public DnsFailure looksUp(long nowNanos) {
         lookedUp = true;
         madeContact = true;
@@ -93,7 +93,7 @@ public final class NetworkHost {
         return failure;
     }
 
-    /** Returns the simulated time at which the last failure of DNS that a lookup has met ends, or 0. */
+    /** Returns the simulated end time of the last DNS failure that affected a lookup, or 0. */
     public long dnsFailsUntilNanos() {
         return dnsFailure == null || dnsSinceNanos < 0 ? 0 : dnsSinceNanos + dnsNanos;
     }
@@ -108,7 +108,7 @@ public final class NetworkHost {
         connects++;
     }
 
-    /** Returns a counter that grows each time that the host {@linkplain #makeContact makes contact}. */
+    /** Returns a counter that increases whenever the host {@linkplain #makeContact makes contact}. */
     public long connects() {
         return connects;
     }
@@ -118,7 +118,7 @@ public final class NetworkHost {
         peerContacts++;
     }
 
-    /** Returns a counter that grows each time that the host {@linkplain #reachPeer reaches a peer}. */
+    /** Returns a counter that increases whenever the host {@linkplain #reachPeer reaches a peer}. */
     public long peerContacts() {
         return peerContacts;
     }
@@ -128,7 +128,7 @@ public final class NetworkHost {
         lostContact = true;
     }
 
-    /** Returns true if a fault has disturbed a connection or a lookup since the node's last start. */
+    /** Returns true if a fault has disrupted a connection or a lookup since the node's last start. */
     public boolean hasLostContact() {
         return lostContact && madeContact;
     }

@@ -5,7 +5,7 @@ public interface NodeProcess {
     /** Asks the process to shut down, like {@code SIGTERM}. Does not wait for the shutdown. */
     void shutDown();
 
-    /** Returns true if the process would pass a readiness probe, so that a rolling upgrade can go on. */
+    /** Returns true if the process would pass a readiness probe, so that a rolling upgrade can continue. */
     default boolean isServing() {
         return true;
     }

@@ -21,7 +21,7 @@ public final class CauseChain {
     }
 
     /**
-     * Returns the causes of an exception as the end of a sentence about it: {@code , caused by B, caused by C}. Omits
+     * Returns the causes of an exception as a suffix for its description: {@code , caused by B, caused by C}. Omits
      * a cause whose text the previous exception repeats, as most wrappers do.
      *
      * @param text renders one cause
@@ -49,14 +49,14 @@ public final class CauseChain {
 
     /**
      * Returns the cause of an exception, or null. Omits the {@code ClassNotFoundException} behind a missing class,
-     * which the JVM attaches only at the first attempt, so that later executions would differ.
+     * which the JVM attaches only on the first attempt; otherwise later executions would differ.
      */
     public static Throwable causeOf(Throwable thrown) {
         Throwable cause = thrown.getCause();
         return thrown instanceof NoClassDefFoundError && cause instanceof ClassNotFoundException ? null : cause;
     }
 
-    /** Returns true if the message of an exception contains a string. */
+    /** Returns true if an exception's message contains the given string. */
     public static boolean says(Throwable thrown, String text) {
         try {
             return String.valueOf(thrown.getMessage()).contains(text);

@@ -3,7 +3,7 @@ package dev.heddle.harness.invariant;
 import java.util.List;
 
 /**
- * A message whose contents were changed while it was on its way.
+ * A message whose contents were changed while it was in flight.
  *
  * @param nodes the names of the nodes that sent and received it, without duplicates
  * @param from the sending actor's name, such as {@code n1/worker}

@@ -1,20 +1,20 @@
 package dev.heddle.harness.invariant;
 
-/** A command of a client or a reply to it. */
+/** A client command or a reply to it. */
 public sealed interface ClientEvent {
-    /** Returns the operation's number, from 0 in the order of first commands. */
+    /** Returns the operation's 0-based number, in the order in which the commands were first sent. */
     int operation();
 
     /** Returns the client's name, such as {@code c1}. */
     String client();
 
-    /** Returns the index of the node that received the command or answered it. */
+    /** Returns the index of the node that received the command or replied to it. */
     int node();
 
-    /** Returns the text of the command or answer. */
+    /** Returns the text of the command or reply. */
     String text();
 
-    /** Returns true if this event begins an operation of a kind. */
+    /** Returns true if this event starts an operation of the given kind. */
     default boolean begins(Role role) {
         return this instanceof Invoked invoked && invoked.role == role;
     }
@@ -29,7 +29,7 @@ public sealed interface ClientEvent {
         CALL
     }
 
-    /** A command was sent: for the first time, as a retry, or as a duplicate made by the network. */
+    /** A command that was sent for the first time, as a retry, or as a duplicate made by the network. */
     record Invoked(int operation, String client, int node, String text, Role role) implements ClientEvent {
         /** Creates a {@link Role#COMMAND}. */
         public Invoked(int operation, String client, int node, String text) {
@@ -37,9 +37,9 @@ public sealed interface ClientEvent {
         }
     }
 
-    /** A client received a reply. A command can have several answers. */
+    /** A reply that a client received. A command can have several replies. */
     record Answered(int operation, String client, int node, Reply reply) implements ClientEvent {
-        /** Creates a reply that is a string, and not an error. */
+        /** Creates a non-error reply from a string. */
         public Answered(int operation, String client, int node, String text) {
             this(operation, client, node, new Reply(text));
         }

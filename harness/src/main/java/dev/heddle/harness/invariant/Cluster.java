@@ -22,7 +22,7 @@ public interface Cluster {
         return -1;
     }
 
-    /** Returns the commands and answers of clients so far, in order. The list only grows during an execution. */
+    /** Returns the client commands and replies so far, in order. The list only grows during an execution. */
     List<ClientEvent> clients();
 
     /**
@@ -33,7 +33,7 @@ public interface Cluster {
         return true;
     }
 
-    /** Renders a value of the target as text that is the same in every run. */
+    /** Renders a value from the target as text that is the same in every run. */
     default String text(Object value) {
         return StableText.of(value);
     }
@@ -44,7 +44,7 @@ public interface Cluster {
     /** Returns the simulated time, in nanoseconds since 1970-01-01T00:00:00Z. */
     long nowNanos();
 
-    /** Returns true if messages take time, so that some may be on their way at any moment. */
+    /** Returns true if messages take time, so that some may be in flight at any moment. */
     default boolean simulated() {
         return false;
     }
@@ -62,7 +62,7 @@ public interface Cluster {
         return 0;
     }
 
-    /** Returns false if the last step ran no actor, task or thread of the application. */
+    /** Returns false if the last step ran no application actor, task or thread. */
     default boolean ranApplication() {
         return true;
     }
@@ -72,7 +72,7 @@ public interface Cluster {
         return false;
     }
 
-    /** Returns the unhandled exception of a node in the last step, or null. */
+    /** Returns the unhandled exception thrown on a node in the last step, or null. */
     Failure failure();
 
     /** Returns the messages that were dropped in the last step, for a reason other than a fault. */
@@ -85,13 +85,13 @@ public interface Cluster {
         return null;
     }
 
-    /** Returns the deadlock that the last step completed, or null. */
+    /** Returns the deadlock that formed in the last step, or null. */
     default Deadlock deadlock() {
         return null;
     }
 
     /**
-     * Returns true if an actor waits in the middle of a handler, so that its state may be half changed.
+     * Returns true if an actor is waiting in the middle of a handler, so that its state may be partially updated.
      *
      * @param state the actor or its state, as the node's view shows it
      */
@@ -99,7 +99,7 @@ public interface Cluster {
         return false;
     }
 
-    /** Returns the data race that the last step completed, or null. */
+    /** Returns the data race that occurred in the last step, or null. */
     default DataRace race() {
         return null;
     }
@@ -114,6 +114,6 @@ public interface Cluster {
         return List.of();
     }
 
-    /** Records a remark for the summary of the search. */
+    /** Records a remark for the search summary. */
     default void remark(Remark remark) {}
 }

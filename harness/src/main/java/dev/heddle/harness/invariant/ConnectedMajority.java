@@ -2,9 +2,9 @@ package dev.heddle.harness.invariant;
 
 import java.util.BitSet;
 
-/** Finds a majority of nodes that are all connected to each other. */
+/** A search for a majority of nodes that are all connected to each other. */
 public final class ConnectedMajority {
-    /** The maximum number of nodes that are left out; each one doubles the search. */
+    /** The maximum number of nodes that are left out; each one doubles the search space. */
     private static final int MOST_OUTSIDE = 8;
 
     private ConnectedMajority() {}
@@ -16,7 +16,10 @@ public final class ConnectedMajority {
         boolean carries(int from, int to);
     }
 
-    /** Returns true if a majority of the nodes, leaving out at most eight, are connected to each other both ways. */
+    /**
+     * Returns true if a majority of the nodes, leaving out at most eight, are connected to each other in both
+     * directions.
+     */
     public static boolean hasMajority(BitSet nodes, Link link) {
         int outside = (nodes.cardinality() - 1) / 2;
         return !nodes.isEmpty() && exists((BitSet) nodes.clone(), Math.min(outside, MOST_OUTSIDE), link);

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 /**
  * Two conflicting accesses that could both have been the next operation of their process.
  *
- * @param harmful true for an object that is not thread-safe and for the state of an actor; false if the race may be
+ * @param harmful true for an object that is not thread-safe and for actor state; false if the race may be
  *     intended
- * @param sides the accesses; only one if any use by its thread is a mistake
+ * @param sides the accesses; there is only one if any access from that thread is an error
  */
 public record DataRace(String node, Memory memory, boolean harmful, List<Side> sides) {
     /** The id of the invariant that a data race violates. */
@@ -19,7 +19,7 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
     private static final int MAX_FRAMES = 6;
 
     /**
-     * The memory of a race.
+     * The memory involved in a race.
      *
      * @param words a noun phrase, such as {@code a HashMap (created at Cart.java:12)}
      * @param name a field such as {@code Cart.count}, or the line that created an object; empty if neither is known
@@ -27,12 +27,12 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
     public record Memory(String words, String name) {}
 
     /**
-     * One access of a race.
+     * One access in a race.
      *
      * @param thread the actor or thread
-     * @param action the access in words, such as {@code calls put}
+     * @param action a description of the access, such as {@code calls put}
      * @param context the kind of code that was running
-     * @param stack the frames of the application, the innermost first
+     * @param stack the application frames, innermost first
      */
     public record Side(String thread, String action, Context context, List<StackTraceElement> stack) {
         /** The kinds of code that a thread runs. */
@@ -51,7 +51,7 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
         }
     }
 
-    /** The failure of a test during which a race has happened. */
+    /** The failure of a test during which a race occurred. */
     public static final class DataRaceError extends AssertionError {
         private static final long serialVersionUID = 1L;
 
@@ -67,17 +67,17 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
         }
     }
 
-    /** Returns the places of the accesses, in a form that does not depend on which of them came first. */
+    /** Returns the source locations of the accesses, in a form that does not depend on which of them came first. */
     public String places() {
         return sides.stream().map(Side::place).sorted().distinct().collect(Collectors.joining("+"));
     }
 
-    /** Returns the name by which a user accepts the races on this memory. */
+    /** Returns the name that a user specifies to accept races on this memory. */
     public String id() {
         return (memory.name.isEmpty() ? places() : memory.name).replaceAll("[,\\s]", "_");
     }
 
-    /** Returns the race in one line. */
+    /** Returns a one-line description of the race. */
     public String description() {
         return "data race on " + memory.words + ": " + sides.stream()
                 .map(side -> words(side) + " at " + side.place())
@@ -91,7 +91,7 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
         return task + side.thread + " " + side.action;
     }
 
-    /** Returns the lines of all stacks, followed by the way to accept the race. */
+    /** Returns the lines of all stacks, followed by instructions for accepting the race. */
     public List<String> details() {
         List<String> lines = new ArrayList<>();
         for (Side side : sides) {
@@ -103,7 +103,7 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
         return lines;
     }
 
-    /** Returns the race as an entry of the list of races that do not fail. */
+    /** Returns the race as an entry in the list of races that are not failures. */
     public Remark remark() {
         return new Remark(Remark.Topic.RACE, memory.words + " at " + places().replace("+", " and "));
     }

@@ -7,7 +7,7 @@ import java.util.List;
  * Threads that will wait forever.
  *
  * @param nodes the names of the threads' nodes
- * @param kind a word for the kind of deadlock
- * @param description one line that tells who waits for whom, and where. Its subjects are the threads.
+ * @param kind a one-word name for the kind of deadlock
+ * @param description one line that shows which thread is waiting for which, and where. Its subjects are the threads.
  */
 public record Deadlock(List<String> nodes, String kind, Clause description) {}

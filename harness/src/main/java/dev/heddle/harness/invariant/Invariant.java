@@ -10,7 +10,7 @@ public interface Invariant {
     /** Returns a new monitor without any history, for one execution. */
     Monitor newMonitor();
 
-    /** Returns true if Heddle checks this invariant without being asked, false for a property of the scenario. */
+    /** Returns true if Heddle checks this invariant automatically, false for a property of the scenario. */
     default boolean builtIn() {
         return false;
     }
@@ -23,7 +23,9 @@ public interface Invariant {
         return false;
     }
 
-    /** Returns true if each execution should check this invariant, and not only those with a certain fault or event. */
+    /**
+     * Returns true if every execution should check this invariant, and not only those with a certain fault or event.
+     */
     default boolean appliesToEachExecution() {
         return false;
     }

@@ -5,18 +5,18 @@ package dev.heddle.harness.invariant;
  *
  * @param node the name of the node whose actor sent it, or did not handle it
  * @param receiver the actor that it was sent to, such as {@code n1/worker}; for {@code ANSWERED_EARLY}, the client
- *     that was answered
+ *     that received the reply
  * @param text the message
  * @param reason the reason for the loss
  */
 public record LostMessage(String node, String receiver, String text, Reason reason) {
-    /** The reasons for which a message or a write is lost. */
+    /** The reasons why a message or a write is lost. */
     public enum Reason {
         /** The receiver has stopped, or never existed. */
         DEAD_LETTER,
         /** The receiver does not handle messages of this kind. */
         UNHANDLED,
-        /** A request to store an event did not succeed, and the handler that sent it had already answered a client. */
+        /** A request to store an event failed, and the handler that sent it had already replied to a client. */
         ANSWERED_EARLY
     }
 }

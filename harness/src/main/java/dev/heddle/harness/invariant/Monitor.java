@@ -3,7 +3,7 @@ package dev.heddle.harness.invariant;
 import java.util.List;
 import java.util.Map;
 
-/** Watches one execution for violations of an invariant, and keeps the necessary history. */
+/** A checker that watches one execution for violations of an invariant, and keeps the necessary history. */
 public interface Monitor {
     /**
      * Checks the cluster after a step.
@@ -28,7 +28,7 @@ public interface Monitor {
     }
 
     /**
-     * Returns the values that the property reads now, as texts. Explanations show how they change.
+     * Returns the values that the property reads now, as strings. Explanations show how they change.
      * Values that the last step cannot have changed may be left out.
      */
     default Map<ReadValue, String> readings(Cluster cluster) {
@@ -36,8 +36,8 @@ public interface Monitor {
     }
 
     /**
-     * Checks the cluster when an execution or a round has ended without a violation. Also called if the monitor still
-     * awaits something at the {@linkplain Invariant#within deadline} of its invariant.
+     * Checks the cluster when an execution or a round has ended without a violation. Also called if the monitor is
+     * still waiting at the {@linkplain Invariant#within deadline} of its invariant.
      *
      * @param fair true if the execution had a complete recovery phase, so that whatever has not happened yet never will
      * @return the violation, or null if the invariant holds

@@ -14,11 +14,11 @@ public interface NodeView {
     void fields(BiConsumer<String, Object> field);
 
     /**
-     * Describes a change of a field for explanations, as a clause without its subject.
+     * Describes a change to a field for explanations, as a clause without its subject.
      *
-     * @param removed the elements that a list has lost, or the former value
-     * @param added the elements that a list has gained, or the new value
-     * @return null for the usual words
+     * @param removed the elements removed from a list, or the old value
+     * @param added the elements added to a list, or the new value
+     * @return null for the default wording
      */
     default Clause describeChange(String field, List<String> removed, List<String> added) {
         return null;

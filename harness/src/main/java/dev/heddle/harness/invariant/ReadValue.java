@@ -6,7 +6,7 @@ import dev.heddle.harness.log.Clause;
  * The identity of a value that a property reads.
  *
  * @param name the name in the description of a violation, such as {@code Cart on n1}
- * @param label the name in a step that changes the value; empty if the name of a field says enough
+ * @param label the name in a step that changes the value; empty if the field name is sufficient
  * @param node the name of the node that holds the value, or an empty string
  */
 public record ReadValue(Clause name, Clause label, String node) {

@@ -21,48 +21,57 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         CHECKED,
         /** The id of an invariant whose check reached a limit before it had a result. */
         UNDECIDED,
-        /** A clause that says why the property that is the subject was not decided, and what to do. */
+        /** A clause that explains why the subject property was not decided, and what to do. */
         OBSTACLE,
-        /** The sentence that refuses a pass if at least half of the executions have left this work unfinished. */
+        /**
+         * The message that explains why the search cannot pass if at least half of the executions left this work
+         * unfinished.
+         */
         UNFINISHED,
         /** No text. The subject is a process that came up, or did its work without an error. */
         CAME_UP,
-        /** A clause that says why the process that is the subject did not come up, and what to do. */
+        /** A clause that explains why the subject process did not come up, and what to do. */
         NOT_UP,
-        /** A clause that says why the process that is the subject had no chance to come up, and what to do. */
+        /** A clause that explains why the subject process had no chance to come up, and what to do. */
         HELD_BACK,
-        /** No text. The application has handled a client's command. */
+        /** No text. The application handled a client command. */
         HANDLED,
-        /** No text. A client got a reply that is neither an error nor a {@linkplain Reply#rejection rejection}. */
+        /** No text. A client received a reply that is neither an error nor a {@linkplain Reply#rejection rejection}. */
         SERVED,
-        /** The name of a fault that has acted. */
+        /** The name of a fault that took effect. */
         FAULT,
-        /** A call that was refused, with its caller. */
+        /** A blocked call, with its caller. */
         REFUSED,
-        /** A plugin of the application that Heddle has replaced. */
+        /** An application plugin that Heddle replaced. */
         REPLACED,
-        /** A container's image that another version or distribution has replaced. That can also cause a failure. */
+        /**
+         * A container image that was replaced with another version or distribution. The substitution can itself cause a
+         * failure.
+         */
         SUBSTITUTED,
         /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
         SERVER,
-        /** The sentence that refuses a pass, unless some execution has {@link #MET} its subject, if it has one. */
+        /**
+         * The message that explains why the search cannot pass. If it has a subject, it does not apply once some
+         * execution has {@link #MET} that subject.
+         */
         REQUIRED,
         /** No text. The subject is that of a {@link #REQUIRED} remark. */
         MET,
-        /** The name of a container, or of another server that has run on the machine of a test. */
+        /** The name of a container, or of another server that ran on a test's machine. */
         CONTAINER,
-        /** The name of a protocol that the application has used, which decides the limits of the network to name. */
+        /** The name of a protocol that the application used. It determines which network limitations are reported. */
         PROTOCOL,
-        /** The name of a jar whose code has run without preemptions. */
+        /** The name of a jar whose code ran without preemptions. */
         NOT_PREEMPTED,
-        /** A data race that does not fail. */
+        /** A data race that does not count as a failure. */
         RACE,
-        /** The warning that a check has not found its subject, such as an actor of some class. */
+        /** A warning that a check did not find its subject, such as an actor of some class. */
         SOUGHT,
-        /** The same warning, which does not apply because the check has found its subject in this execution. */
+        /** The same warning, which does not apply because the check found its subject in this execution. */
         SEEN;
 
-        /** Returns the sorted texts of the remarks on this topic. */
+        /** Returns the text of each remark on this topic, sorted. */
         public List<String> textsIn(Collection<Remark> remarks) {
             return remarks.stream().filter(remark -> remark.topic == this).map(Remark::text).sorted().toList();
         }

@@ -5,20 +5,20 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The exceptions by which JDBC and R2DBC report errors of a database. */
+/** The exceptions that JDBC and R2DBC use to report database errors. */
 public final class SqlErrors {
-    /** The SQLSTATEs of a broken connection, and of a server that shuts down or starts. */
+    /** The SQLSTATEs for a broken connection and for a server that is shutting down or starting up. */
     private static final Pattern UNAVAILABLE = Pattern.compile("080..|57P0[1-3]");
     private static final String TOO_MANY_CONNECTIONS = "53300";
 
     private SqlErrors() {}
 
-    /** Returns true if an exception, or one of its causes, says that the database cannot be reached. */
+    /** Returns true if an exception, or one of its causes, indicates that the database cannot be reached. */
     public static boolean meansUnavailable(Throwable thrown) {
         return hasState(thrown, state -> state != null && UNAVAILABLE.matcher(state).matches());
     }
 
-    /** Returns true if an exception, or one of its causes, says that the database has too many connections. */
+    /** Returns true if an exception, or one of its causes, indicates that the database has too many connections. */
     public static boolean meansFull(Throwable thrown) {
         return hasState(thrown, TOO_MANY_CONNECTIONS::equals);
     }

@@ -3,7 +3,7 @@ package dev.heddle.harness.invariant;
 import dev.heddle.harness.schedule.StableText;
 import java.util.Objects;
 
-/** Replaces an exception of the target whose own methods fail, so that its text can always be read. */
+/** A replacement for a target exception whose own methods throw, so that its text can always be read. */
 public final class UnreadableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final int MAX_CAUSES = 100;

@@ -11,8 +11,9 @@ import java.util.Objects;
  * A violated invariant.
  *
  * @param invariant the invariant's id
- * @param nodes the names of the nodes that violate it, in the order of the detail, without duplicates
- * @param kind a string that distinguishes violations of one invariant, without names of nodes (for an exception its class
+ * @param nodes the names of the nodes that violate it, in the order in which the detail mentions them, without
+ *     duplicates
+ * @param kind a string that distinguishes violations of one invariant, without node names (for an exception its class
  *     and top frame in the target), or empty
  */
 public record Violation(String invariant, List<String> nodes, String kind, Description description) {
@@ -20,10 +21,10 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
     public static final String NOWHERE = "@?";
 
     /**
-     * The words of a violation, which are only output, and the facts behind them.
+     * The wording of a violation, which is used only for output, and the facts behind it.
      *
      * @param detail one line
-     * @param advice further lines, such as stacks and the way to switch off a check that the user did not ask for
+     * @param advice further lines, such as stacks and how to disable a check that the user did not ask for
      */
     public record Description(String detail, String advice, Evidence evidence) {
         public Description {
@@ -38,12 +39,12 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
         kind = StableText.of(kind);
     }
 
-    /** Creates a violation without advice and evidence. */
+    /** Creates a violation without advice or evidence. */
     public Violation(String invariant, List<String> nodes, String kind, String detail) {
         this(invariant, nodes, kind, new Description(detail, "", Evidence.NONE));
     }
 
-    /** Creates a violation without a kind and evidence. */
+    /** Creates a violation without a kind or evidence. */
     public static Violation of(String invariant, List<String> nodes, String detail) {
         return new Violation(invariant, nodes, "", detail);
     }
@@ -69,12 +70,12 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
         return new Violation(invariant, nodes, kind, new Description(detail(), advice(), evidence));
     }
 
-    /** Returns a copy whose evidence is these names of fields or values. */
+    /** Returns a copy with the given field names or values as its evidence. */
     public Violation showing(String... values) {
         return with(new Evidence(List.of(values), List.of(), -1));
     }
 
-    /** Returns a copy with other words for the same facts. */
+    /** Returns a copy with different wording for the same facts. */
     public Violation withWords(String detail, String advice) {
         return new Violation(invariant, nodes, kind, new Description(detail, advice, evidence()));
     }
@@ -106,7 +107,10 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
         return invariant + " violated" + (nodes.isEmpty() ? "" : " by " + String.join(", ", nodes)) + ": " + detail();
     }
 
-    /** Returns the shape: the invariant's id and the kind. Violations of equal shape count as the same bug. */
+    /**
+     * Returns the failure signature: the invariant's id and the kind. Violations with the same signature count as the
+     * same bug.
+     */
     public String shape() {
         return kind.isEmpty() ? invariant : invariant + " " + kind;
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The settings that the target {@code cluster} accepts. They come from a schedule's header, which a stranger may have
- * written. Other settings could name files, log the system properties, or need hosts that the test cluster lacks.
+ * The settings that the target {@code cluster} accepts. They come from a schedule's header, which may be untrusted.
+ * Other settings could name files, log the system properties, or need hosts that the test cluster lacks.
  */
 public final class ClusterPaths {
     /** The accepted sections, below the root of the library's settings. */

@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The settings in the resource {@value #RESOURCE}. They travel with the classpath, so all tools and replays see them.
+ * The settings in the resource {@value #RESOURCE}. They are on the classpath, so all tools and replays see them.
  *
  * @param packages true for each package or class that belongs to the application, false for each that is left out
  * @param acceptedRaces the ids of the data races that are only listed
- * @param network the ids of the impairments of the connections of existing tests
+ * @param network the ids of the connection impairments for existing tests
  */
 public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces failOnRaces,
         Set<String> acceptedRaces, LocalDatabase postgres, List<String> network) {
@@ -38,7 +38,7 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
      */
     public record LocalDatabase(String url, List<String> scripts) {}
 
-    /** The data races that are failures. The others are only listed. */
+    /** The data races that count as failures. The others are only listed. */
     public enum FailingRaces {
         NONE, HARMFUL, ALL
     }
@@ -79,7 +79,7 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
         }
     }
 
-    /** Returns the decision of the longest name that covers a class, which is named with dots. */
+    /** Returns the setting for the longest name that matches a class, given its dotted name. */
     public Optional<Boolean> includes(String className) {
         return packages.keySet().stream()
                 .filter(name -> (className + ".").startsWith(name + ".") || className.startsWith(name + "$"))

@@ -1,12 +1,12 @@
 package dev.heddle.harness.library;
 
 /**
- * The table of all classes that Heddle treats in a special way because of their names, each group with its reason. A
- * name stands for all classes that begin with it. A name that begins with {@code *} may occur anywhere, because the
- * library is often relocated. A name that ends with {@code ;} stands for a single class.
+ * The table of all classes that Heddle treats specially by name, grouped by reason. A name matches all classes whose
+ * names start with it. A name that begins with {@code *} may occur anywhere, because the library is often relocated. A
+ * name that ends with {@code ;} matches a single class.
  */
 public enum SpecialCase {
-    // ---- whose code it is ----
+    // ---- code ownership ----
 
     /** Runtimes and test frameworks. A source location in their code says nothing about the application. */
     NOT_APPLICATION("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.",
@@ -20,12 +20,12 @@ public enum SpecialCase {
     LINKED_BY_HEDDLE("dev.heddle.api.akka.", "dev.heddle.akka.", "dev.heddle.api.pekko.", "dev.heddle.pekko.",
             "dev.heddle.aspects.", "dev.heddle.libraries.", "dev.heddle.frameworks."),
 
-    /** Packages that unrelated projects share, so that the next part of a name tells whose code it is. */
+    /** Packages that unrelated projects share, so that the next part of a name identifies the project. */
     SHARED_DOMAIN("org.apache.", "org.eclipse.", "org.springframework.", "org.jboss.", "com.google.", "com.github.",
             "io.github.", "net.sf.", "com.typesafe.", "com.lightbend.", "dev.heddle.", "uk.co.", "au.com.", "br.com."),
-    /** Copies of libraries within the packages of a project. */
+    /** Copies of libraries inside a project's packages. */
     RELOCATED("*.shaded.", "*.shade.", "*.repackaged."),
-    /** Libraries that come with the actor library or with tests. Nobody expects them to be searched for races. */
+    /** Libraries that come with the actor library or with tests. Users do not expect them to be searched for races. */
     INFRASTRUCTURE("org.slf4j.", "ch.qos.logback.", "org.apache.logging.", "org.opentest4j.", "org.hamcrest.", "junit.",
             "org.assertj.", "org.apiguardian.", "org.scalactic.", "sbt.", "org.reactivestreams.", "org.agrona.",
             "com.typesafe.", "dev.heddle.", "org.awaitility.", "org.checkerframework.", "org.testcontainers.",
@@ -33,7 +33,7 @@ public enum SpecialCase {
 
     // ---- class loading ----
 
-    /** The packages of the JDK. Some have extensions in jars, so the classpath is asked second. */
+    /** The JDK packages. Some have extensions in jars, so the classpath is searched as a fallback. */
     PLATFORM("java.", "javax.", "jdk.", "sun.", "com.sun.", "org.w3c.dom.", "org.xml.sax.", "org.ietf.jgss."),
     /** The actor libraries and the libraries in their signatures. Heddle's own copies are not woven. */
     ACTOR_RUNTIME("akka.", "org.apache.pekko.", "scala.", "com.typesafe.config."),
@@ -44,51 +44,51 @@ public enum SpecialCase {
 
     // ---- static state ----
 
-    /** Runtimes and tools that keep nothing of an application in their static fields, or cannot start twice. */
+    /** Runtimes and tools that keep no application state in their static fields, or cannot start twice. */
     STATICS_OF_ALL_PROCESSES("scala.", "com.typesafe.config.", "org.mockito.", "net.bytebuddy.", "org.objenesis.",
             "org.aspectj.", "*$MockitoMock$"),
 
-    /** SLF4J, which keeps nothing of an application in static fields, unless the classpath has a backend for it. */
+    /** SLF4J, which keeps no application state in static fields, unless the classpath has a backend for it. */
     LOGGING_FACADE("org.slf4j."),
     /**
      * The exceptions to {@link #STATICS_OF_ALL_PROCESSES}, whose state an application can change: Scala's generator can
-     * be given a seed.
+     * be seeded.
      */
     STATICS_OF_EACH_PROCESS("scala.util.Random$"),
     /** H2 keeps its databases in static fields. All nodes share these if a scenario has an {@code H2Database}. */
     EMBEDDED_DATABASE("org.h2."),
-    /** Classes whose objects never change, although some of their fields are not final. */
+    /** Classes whose instances never change, although some of their fields are not final. */
     IMMUTABLE("java.lang.invoke.", "java.lang.reflect.", "java.lang.Class", "java.lang.Module", "java.math.",
             "java.net.URI", "java.nio.charset.", "java.text.DecimalFormatSymbols", "java.time.",
             "java.util.Collections$Empty", "java.util.Locale", "java.util.regex.Pattern", "jdk.internal.misc.Unsafe",
             "sun.misc.Unsafe", "sun.nio.cs.", "com.typesafe.config.", "scala.concurrent.duration.",
             "scala.util.matching.", "dev.heddle.api.akka.ActorSpec", "dev.heddle.api.pekko.ActorSpec",
             "dev.heddle.harness.", "dev.heddle.invariants."),
-    /** Collections that assign their fields and arrays only while they are built. */
+    /** Collections that assign their fields and arrays only during construction. */
     IMMUTABLE_COLLECTION("java.util.ImmutableCollections$", "scala.collection.immutable."),
-    /** Guice names classes by the hashes of these objects. New hashes in each execution would fill the memory. */
+    /** Guice names classes after the hashes of these objects. New hashes in each execution would exhaust memory. */
     HASHED_WITHOUT_SEED("com.google.inject.internal.aop."),
 
-    // ---- threads and the outside ----
+    // ---- threads and the outside world ----
 
-    /** Classes that are made for several threads, so that code can be preempted before each call to them. */
+    /** Classes designed for concurrent use. Code can be preempted before each call to them. */
     CONCURRENT("java.util.concurrent.", "scala.concurrent.", "scala.collection.concurrent."),
-    /** The {@link #CONCURRENT} classes that only describe a time. */
+    /** The {@link #CONCURRENT} classes that only represent time values. */
     TIME_VALUE("java.util.concurrent.TimeUnit", "scala.concurrent.duration."),
-    /** Classes whose objects the actors of one node may share through a message. */
+    /** Classes whose instances the actors on one node may share through a message. */
     THREAD_SAFE("java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent."),
     /** The supertypes of the objects that hold the state of an actor. */
     ACTOR("akka.actor.Actor;", "akka.actor.typed.Behavior;", "org.apache.pekko.actor.Actor;",
             "org.apache.pekko.actor.typed.Behavior;"),
     /** The traits whose fields hold the application's own state, unlike other fields that libraries add to an actor. */
     HOLDS_STATE_OF_ACTOR("akka.actor.FSM;", "org.apache.pekko.actor.FSM;"),
-    /** The class whose frames show that an actor handles a message. */
+    /** The class whose frames show that an actor is handling a message. */
     ACTOR_CELL("akka.actor.ActorCell;", "org.apache.pekko.actor.ActorCell;"),
-    /** Compressors that Kafka's clients use. Their native code only computes, so it may be loaded. */
+    /** Compression libraries used by Kafka clients. Their native code is pure computation, so it may be loaded. */
     HARMLESS_NATIVE_CODE("com.github.luben.zstd.", "org.xerial.snappy."),
     /**
      * Netty and Tomcat use the JDK's sockets if their native code is missing, so Heddle reports that code as missing
-     * instead of rejecting the execution.
+     * instead of treating the execution as unsupported.
      */
     WITHOUT_NATIVE_CODE("*.netty", "org.apache.tomcat.jni.");
 
@@ -98,7 +98,7 @@ public enum SpecialCase {
         this.names = names;
     }
 
-    /** Returns true if the case applies to a class, whose name may have dots or slashes. */
+    /** Returns true if the case applies to a class, whose name may use dots or slashes. */
     public boolean appliesTo(String className) {
         String dotted = className.replace('/', '.');
         for (String name : names) {

@@ -46,7 +46,7 @@ public final class ApplicationLog {
         source = running;
     }
 
-    /** Sets the receiver of the errors that the application logs or prints, even if no lines are recorded. */
+    /** Sets the listener for errors that the application logs or prints, even if no lines are recorded. */
     public void onError(Consumer<String> listener) {
         onError = listener;
     }
@@ -85,7 +85,7 @@ public final class ApplicationLog {
         addFrom(source.get(), level, line);
     }
 
-    /** @param actor the source of the line, whose text is its name, or null for the system */
+    /** @param actor the source of the line, whose string form is its name, or null for the system */
     public void addFrom(Object actor, String level, String text) {
         if (recording && lines.size() < MAX_LINES) {
             String stable = Secrets.mask(StableText.of(text));
@@ -112,7 +112,7 @@ public final class ApplicationLog {
                 .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith("... ")).toList();
     }
 
-    /** Takes text that the application has written to a standard stream, whose level is OUT or ERR. */
+    /** Accepts text that the application wrote to a standard stream. The level is OUT or ERR. */
     void printed(String level, String text) {
         remember(text);
         if (isError(level, text)) {
@@ -121,7 +121,7 @@ public final class ApplicationLog {
         print(level, text);
     }
 
-    /** Goes by the level that a logging library has printed, and else by the words. */
+    /** Classifies the text by the level that a logging library printed, or by keywords if there is none. */
     private static boolean isError(String stream, String text) {
         Matcher level = LEVEL.matcher(text);
         return level.find() ? level.group("error") != null

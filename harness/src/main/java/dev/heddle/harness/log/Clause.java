@@ -7,18 +7,20 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A part of a sentence that keeps Heddle's words apart from the application's values. Code decides by the type and the
+ * A sentence fragment that keeps Heddle's wording separate from the application's values. Code branches on the type and
  * values, and calls {@link #words} only for output, so a template can be reworded without changing any behavior.
  *
- * @param template the words, with {@code %s} for each argument
- * @param arguments nested clauses, {@code Long}s, and the strings of all other values
+ * @param template the wording, with {@code %s} for each argument
+ * @param arguments nested clauses, {@code Long}s, and the string forms of all other values
  */
 public record Clause(Type type, String template, List<Object> arguments) {
     public static final Clause NONE = of("");
 
     private static final String PLACEHOLDER = "%s";
 
-    /** The meanings that code tells apart. A new clause needs its own type only if some rule depends on it. */
+    /**
+     * The kinds of clause that the code distinguishes. A new clause needs its own type only if some rule depends on it.
+     */
     public enum Type {
         OTHER,
         /** The one value that the enclosing clause is about, such as a record that was lost. */
@@ -52,7 +54,7 @@ public record Clause(Type type, String template, List<Object> arguments) {
         return of(Type.OTHER, template, arguments);
     }
 
-    /** Returns a clause. Its arguments are converted to strings at once, before they can change. */
+    /** Returns a clause. Its arguments are converted to strings immediately, before they can change. */
     public static Clause of(Type type, String template, Object... arguments) {
         List<Object> fixed = new ArrayList<>();
         for (Object argument : arguments) {
@@ -61,12 +63,12 @@ public record Clause(Type type, String template, List<Object> arguments) {
         return new Clause(type, template, List.copyOf(fixed));
     }
 
-    /** Returns a clause that is only a value. */
+    /** Returns a clause that consists only of a value. */
     public static Clause value(Object value) {
         return of(PLACEHOLDER, value);
     }
 
-    /** Marks a value as the {@linkplain Type#SUBJECT subject} of the clause that gets it as an argument. */
+    /** Marks a value as the {@linkplain Type#SUBJECT subject} of the clause that takes it as an argument. */
     public static Clause subject(Object value) {
         return of(Type.SUBJECT, PLACEHOLDER, value);
     }
@@ -98,7 +100,7 @@ public record Clause(Type type, String template, List<Object> arguments) {
         return of(type, template, extended);
     }
 
-    /** Returns one clause for both if they differ only in their final lists, and otherwise null. */
+    /** Merges two clauses that differ only in their final lists. Returns null otherwise. */
     public Clause mergedWith(Clause next) {
         int shared = arguments.size() - 1;
         return type.endsInList() && type == next.type && template.equals(next.template)
@@ -126,7 +128,7 @@ public record Clause(Type type, String template, List<Object> arguments) {
         return words(UnaryOperator.identity());
     }
 
-    /** Renders the clause, with its secrets masked and another name for each {@linkplain #subject subject}. */
+    /** Renders the clause, with its secrets masked and a substitute name for each {@linkplain #subject subject}. */
     public String words(UnaryOperator<String> names) {
         return Secrets.mask(render(names));
     }

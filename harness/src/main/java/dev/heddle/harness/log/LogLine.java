@@ -7,9 +7,9 @@ package dev.heddle.harness.log;
  * @param level a level such as {@code INFO}, or {@code OUT} and {@code ERR} for printed text
  */
 public record LogLine(String source, String level, String text) {
-    /** The level of a line with the stack of a deadlocked thread: its frames, the innermost first. */
+    /** The level of a line with the stack of a deadlocked thread: its frames, innermost first. */
     public static final String STACK = "STACK";
-    /** The level of a line about a file that has lost changes in a power loss. */
+    /** The level of a line about a file that lost changes in a power loss. */
     public static final String DISK = "DISK";
 
     /** The text between two frames of a {@link #STACK}. */

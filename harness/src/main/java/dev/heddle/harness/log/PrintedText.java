@@ -4,7 +4,10 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 
-/** Redirects the standard streams: text that the application prints goes to its log, all other text to the terminal. */
+/**
+ * A redirection of the standard streams: text that the application prints goes to its log, all other text to the
+ * terminal.
+ */
 public final class PrintedText extends OutputStream {
     private final PrintStream terminal;
     private final String level;

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * The source locations of requests that the application has passed to an asynchronous driver. The driver writes them
- * later, on a thread whose stack has no frame of the application.
+ * later, on a thread whose stack has no application frames.
  */
 public final class QueuedRequests {
     private final Map<String, QueuedRequest> requests = new HashMap<>();
@@ -26,14 +26,16 @@ public final class QueuedRequests {
                 : new QueuedRequest(old.site.equals(site) ? site : Note.Site.NONE, old.unsent + 1));
     }
 
-    /** Returns the location of a request that is now written, or {@code writer} if it was never queued. */
+    /** Returns the location of a request that is being written, or {@code writer} if it was never queued. */
     public Note.Site sent(String request, Note.Site writer) {
         QueuedRequest queued = requests.computeIfPresent(request,
                 (key, old) -> new QueuedRequest(old.site, Math.max(0, old.unsent - 1)));
         return queued == null ? writer : queued.site;
     }
 
-    /** Returns the location of a request that is only prepared so far, or {@code writer} if it was never queued. */
+    /**
+     * Returns the location of a request that has only been prepared so far, or {@code writer} if it was never queued.
+     */
     public Note.Site peek(String request, Note.Site writer) {
         return requests.containsKey(request) ? requests.get(request).site : writer;
     }

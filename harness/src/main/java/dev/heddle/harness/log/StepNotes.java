@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 
 /** The {@linkplain Note notes} on the current step. */
 public final class StepNotes {
-    /** The factor by which a {@linkplain #isProlonged prolonged} setting is longer. */
+    /** The factor by which a {@linkplain #isProlonged prolonged} setting is multiplied. */
     public static final int PROLONGATION = 10;
 
     /**
-     * The number of executions in this JVM that want notes. It is not volatile, because an execution needs to see only
-     * its own increment. The field is public because each branch of the application reads it, and a call would be slow
+     * The number of executions in this JVM that take notes. It is not volatile, because an execution needs to see only
+     * its own increment. The field is public because every branch in the application reads it, and a call would be slow
      * until it is optimized.
      */
     public static int takers;
@@ -24,13 +24,13 @@ public final class StepNotes {
     private boolean wanted;
     private String prolonged = "";
 
-    /** Returns the notes of the calling thread's execution, or null if nobody wants them. */
+    /** Returns the notes of the calling thread's execution, or null if notes are disabled. */
     public static StepNotes current() {
         ApplicationLog log = takers == 0 ? null : ApplicationLog.current();
         return log != null && log.notes().wanted ? log.notes() : null;
     }
 
-    /** Adds a note to the calling thread's execution, if anybody wants it. */
+    /** Adds a note to the calling thread's execution, if notes are enabled. */
     public static void note(Note.Kind kind, Supplier<Clause> clause) {
         StepNotes notes = current();
         if (notes != null) {
@@ -38,7 +38,7 @@ public final class StepNotes {
         }
     }
 
-    /** Called at each branch of the application, which the flags of its class and an index identify. */
+    /** Called at each branch in the application. A branch is identified by its class's flags and an index. */
     public static void branch(boolean[] flags, int probe) {
         if (current() != null) {
             current().branches.accept(flags, probe);
@@ -54,7 +54,7 @@ public final class StepNotes {
         sites = function;
     }
 
-    /** @param setting the path of a duration in the configuration that is to be longer, or an empty string */
+    /** @param setting the path of the configured duration to extend, or an empty string */
     public void begin(boolean areWanted, String setting) {
         if (wanted != areWanted) {
             synchronized (StepNotes.class) {
@@ -75,12 +75,12 @@ public final class StepNotes {
         return wanted;
     }
 
-    /** Returns true if this execution tests whether a setting matters, by making it longer. */
+    /** Returns true if this execution tests whether a setting matters, by extending its duration. */
     public boolean isProlonged(String setting) {
         return prolonged.equals(setting);
     }
 
-    /** Adds a note at the line that the calling thread runs, if notes are wanted. */
+    /** Adds a note at the line that the calling thread is executing, if notes are enabled. */
     public void add(Note.Kind kind, Clause clause, String about) {
         if (wanted) {
             Note note = new Note(kind, clause, about, sites.get());
@@ -88,7 +88,7 @@ public final class StepNotes {
         }
     }
 
-    /** Returns the line of the application that the calling thread runs, if notes are wanted. */
+    /** Returns the application line that the calling thread is executing, if notes are enabled. */
     public Note.Site site() {
         return wanted ? sites.get() : Note.Site.NONE;
     }
@@ -98,7 +98,7 @@ public final class StepNotes {
         notes.add(note);
     }
 
-    /** Returns and forgets the notes of the step that has ended. */
+    /** Returns and clears the notes of the step that just ended. */
     public List<Note> take() {
         List<Note> taken = List.copyOf(notes).stream().map(Supplier::get).toList();
         notes.clear();

@@ -10,8 +10,8 @@ public final class DeliveryPolicies {
      * A delivery policy with its name.
      *
      * @param id the name on the command line
-     * @param summary a description in one line
-     * @param inExecution creates the policy of one execution
+     * @param summary a one-line description
+     * @param inExecution creates the policy for one execution
      */
     public record Kind(String id, String summary, Function<Rng, DeliveryPolicy> inExecution) {}
 

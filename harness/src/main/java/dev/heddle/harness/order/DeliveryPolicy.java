@@ -2,7 +2,7 @@ package dev.heddle.harness.order;
 
 import dev.heddle.harness.world.World;
 
-/** Chooses the next message in one execution. */
+/** A policy that chooses the next message in one execution. */
 @FunctionalInterface
 public interface DeliveryPolicy {
     /**

@@ -6,7 +6,7 @@ import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
 
-/** Chooses the message with the lowest key; the first if there are several. */
+/** A policy that chooses the message with the lowest key. Ties go to the first message. */
 abstract class FirstByKey implements DeliveryPolicy {
     final Rng rng;
     private final long salt;

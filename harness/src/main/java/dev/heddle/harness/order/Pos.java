@@ -8,7 +8,7 @@ import java.util.Arrays;
 
 /**
  * Partial order sampling (Yuan, Yang, Gu, CAV 2018): each message has a random priority. Messages that race
- * with a delivered one, as they have the same receiver, get new priorities.
+ * with a delivered one, because they have the same receiver, get new priorities.
  */
 final class Pos extends FirstByKey {
     /** The number of deliveries to each receiver, by its id. */

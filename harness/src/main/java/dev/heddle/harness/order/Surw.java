@@ -4,7 +4,8 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
 
 /**
- * Makes all interleavings of the pending messages equally likely: a channel is chosen by its number of messages.
+ * A policy that makes all interleavings of the pending messages equally likely: a channel is chosen in proportion to
+ * its number of messages.
  *
  * <p>This is the uniform random walk of Zhao et al. (ASPLOS 2025), who weight threads by an estimate of their remaining
  * events. Here the pending messages are the estimate, and no events are selected as interesting.
@@ -19,7 +20,7 @@ final class Surw implements DeliveryPolicy {
     @Override
     public int message(World world, int count) {
         if (count > world.channelCount()) {
-            // The network does not keep order, so each message can be next.
+            // The network does not preserve order, so any message can be next.
             return rng.nextInt(count);
         }
         int pending = 0;

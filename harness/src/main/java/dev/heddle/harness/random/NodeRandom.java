@@ -1,10 +1,10 @@
 package dev.heddle.harness.random;
 
 /**
- * The random numbers of one incarnation of a node. Each is a hash of the schedule's seed, the node, its incarnation and
- * a counter.
+ * The random source for one incarnation of a node. Each number is a hash of the schedule's seed, the node, its
+ * incarnation and a counter.
  *
- * <p>So the numbers do not change if another node's event is removed or another strategy chooses.
+ * <p>As a result, the numbers do not change if another node's event is removed or a different strategy is used.
  */
 public final class NodeRandom {
     private long node;

@@ -1,7 +1,8 @@
 package dev.heddle.harness.random;
 
 /**
- * The random number generator of a strategy: SplitMix64, with the same numbers on every JDK and operating system.
+ * The random number generator of a strategy: SplitMix64, which produces the same numbers on every JDK and operating
+ * system.
  *
  * <p>Not thread-safe. Each execution has its own generator.
  */

@@ -1,5 +1,5 @@
 /**
- * Two independent sources of randomness: {@link dev.heddle.harness.random.Rng} for the choices of strategies, and
+ * Two independent sources of randomness: {@link dev.heddle.harness.random.Rng} for strategies' choices, and
  * {@link dev.heddle.harness.random.NodeRandom} for random numbers that the target draws.
  */
 package dev.heddle.harness.random;

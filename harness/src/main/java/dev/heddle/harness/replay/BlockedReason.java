@@ -14,7 +14,7 @@ import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.world.World;
 import java.util.List;
 
-/** Explains why an event is not possible, for error messages. */
+/** An explanation of why an event is not possible, for error messages. */
 public final class BlockedReason {
     private BlockedReason() {}
 

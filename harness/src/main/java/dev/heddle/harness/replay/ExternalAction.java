@@ -15,7 +15,7 @@ public interface ExternalAction extends ReplayableEvent, Effect, Event.External 
         return null;
     }
 
-    /** Returns this fault with another length in milliseconds, or unchanged if it has no length. */
+    /** Returns this fault with a different duration in milliseconds, or unchanged if it has no duration. */
     default ExternalAction lasting(long otherMillis) {
         return this;
     }

@@ -18,12 +18,12 @@ public interface LinkAction extends ExternalAction {
     /** Returns true if the action is possible now. The two nodes exist and differ. */
     boolean possible(Network network, Node source, Node target);
 
-    /** Returns the parser of lines such as {@code cut n1 -> n2}. */
+    /** Returns the parser for lines such as {@code cut n1 -> n2}. */
     static Verb verb(String word, BiFunction<String, String, Event> factory) {
         return new Verb(word + " n1 -> n2", (form, rest) -> form.pair(rest, factory));
     }
 
-    /** Returns the action on the i-th link that matches, in the order of the nodes. */
+    /** Returns the action on the i-th matching link, in node order. */
     static <A> A onLink(World world, BiPredicate<Node, Node> wanted, int i, BiFunction<String, String, A> factory) {
         int left = i;
         for (Node from : world.nodes()) {

@@ -1,2 +1,2 @@
-/** Finds the action for an event of a schedule, or says why there is none. */
+/** Lookup of the action for a schedule event, or of the reason why there is none. */
 package dev.heddle.harness.replay;

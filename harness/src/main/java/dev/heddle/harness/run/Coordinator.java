@@ -29,13 +29,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Runs executions of one target, one after the other, on one thread.
+ * The driver that runs executions of one target, one after the other, on one thread.
  *
  * <p>Not thread-safe, except that a watchdog may call {@link #heartbeat} and {@link #world}.
  */
 public final class Coordinator implements AutoCloseable {
     private static final long MILLISECOND = 1_000_000;
-    /** Assertions are on in most builds of users, so the engine checks its whole state only now and then. */
+    /** Assertions are enabled in most user builds, so the engine checks its whole state only periodically. */
     private static final int STEPS_PER_SELF_CHECK = 64;
 
     private final Target target;
@@ -103,7 +103,7 @@ public final class Coordinator implements AutoCloseable {
         private long stepsBeforeReady;
         private Action action;
         private Outcome outcome;
-        /** The number of steps that the listener was told of. */
+        /** The number of steps reported to the listener. */
         private long reported;
         private boolean stuck;
 
@@ -174,7 +174,7 @@ public final class Coordinator implements AutoCloseable {
             return action == null ? roundEnded() : null;
         }
 
-        /** Runs the final checks. If they pass and the execution goes on, chooses the next action. */
+        /** Runs the final checks. If they pass and the execution continues, chooses the next action. */
         private Outcome roundEnded() {
             Outcome result = ended(strategy);
             if (!(result instanceof Outcome.Passed && strategy.fair() && world.recoveryPhase().isFollowed()) || stuck) {
@@ -206,7 +206,7 @@ public final class Coordinator implements AutoCloseable {
             return options.limits().deliveriesUsedUp(world) || steps - stepsBeforeReady >= options.maxSteps();
         }
 
-        /** Returns the reason why the execution has ended without a violation. */
+        /** Returns the reason why the execution ended without a violation. */
         ExecutionEnd end() {
             if (!world.readiness().reached()) {
                 return system.hasStarted() ? ExecutionEnd.NOT_READY : ExecutionEnd.NOT_STARTED;
@@ -223,7 +223,7 @@ public final class Coordinator implements AutoCloseable {
 
     /** Runs the final checks and returns the outcome. */
     private Outcome ended(RecoveryPhaseStrategy strategy) {
-        // If the target promises no time to recover, the recovery phase between two rounds is only a rest.
+        // If the target promises no recovery time, the recovery phase between two rounds is only a quiet period.
         boolean fair = strategy.fair()
                 && (target.settleMillis() > 0 || !world.recoveryPhase().isFollowed() || strategy.missed() != null);
         if (world.recoveryPhase().isRunning() && !strategy.fair()) {
@@ -278,7 +278,7 @@ public final class Coordinator implements AutoCloseable {
         }
     }
 
-    /** Returns the things that the last execution has left behind, or empty if it did not come to rest. */
+    /** Returns the resources that the last execution left behind, or empty if it did not reach quiescence. */
     public Optional<List<Leftover>> leftovers() {
         return Optional.ofNullable(leftovers);
     }
@@ -307,7 +307,7 @@ public final class Coordinator implements AutoCloseable {
         return target;
     }
 
-    /** Returns the ids of the invariants that a limit has left undecided in the last execution. */
+    /** Returns the ids of the invariants that a limit left undecided in the last execution. */
     public List<String> undecided() {
         return monitors.undecided();
     }

@@ -24,7 +24,7 @@ public enum ExecutionEnd {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the words that follow a number of executions, such as "had nothing left to do". */
+    /** Returns the phrase that follows an execution count, such as "had nothing left to do". */
     public String words() {
         return words;
     }

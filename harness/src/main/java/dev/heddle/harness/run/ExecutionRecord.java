@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The record of one execution, which traces, explanations, reports, exports and the debugger render.
+ * The record of one execution, as rendered by traces, explanations, reports, exports and the debugger.
  *
  * @param nodes the names of all nodes
  * @param messages the messages, timers and tasks in the order in which they were sent, armed and submitted
@@ -16,9 +16,9 @@ public record ExecutionRecord(List<String> nodes, List<StepRecord> steps, List<M
      * A message, an armed timer or a submitted task.
      *
      * @param delivery the event that delivers it
-     * @param sent the number of the step that sent it, from 1
+     * @param sent the 1-based number of the step that sent it
      * @param ended the number of the step after which it was no longer pending, or 0 if it still is
-     * @param internal true for the bookkeeping of a library
+     * @param internal true for library bookkeeping
      */
     public record Message(Handover delivery, int sent, int ended, boolean internal) {}
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** Records one execution, with the application's log. */
+/** A listener that records one execution, including the application's log. */
 public final class ExecutionRecorder implements StepListener {
     private final StepRecorder recorder = new StepRecorder();
     private final List<StepRecord> steps = new ArrayList<>();

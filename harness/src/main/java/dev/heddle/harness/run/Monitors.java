@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The monitors of the current execution. Also tracks which invariants it has decided. */
+/** The monitors of the current execution. Also tracks which invariants have been decided. */
 final class Monitors {
     private final List<Invariant> invariants;
     private final World world;
@@ -40,7 +40,7 @@ final class Monitors {
         goals = IntStream.range(0, invariants.size()).mapToObj(this::goal).toList();
     }
 
-    /** Replaces all monitors by new ones for the next execution. */
+    /** Replaces all monitors with new ones for the next execution. */
     void begin() {
         monitors = new Monitor[invariants.size()];
         endOfEveryStep = 0;
@@ -56,7 +56,7 @@ final class Monitors {
         seenClientEvents = -1;
     }
 
-    /** Returns the first violation that monitors see after a step of a node, or null. */
+    /** Returns the first violation that monitors see after a node takes a step, or null. */
     Violation afterStep(int acted) {
         int clientEvents = world.clients().size();
         boolean eventful = clientEvents > seenClientEvents || stepFailed();
@@ -72,7 +72,7 @@ final class Monitors {
     }
 
     /**
-     * Returns the first violation that the monitors of events see after a step, or null. These monitors read no state,
+     * Returns the first violation that the event monitors see after a step, or null. These monitors read no state,
      * so they can run while code is preempted.
      */
     Violation afterEvents(int acted) {
@@ -123,7 +123,7 @@ final class Monitors {
         return ask(monitor, false, () -> monitors[monitor].awaits(shown[monitor]));
     }
 
-    /** Records that a recovery phase reached its limit of deliveries, which leaves the waiting monitors undecided. */
+    /** Records that a recovery phase reached its delivery limit, which leaves the waiting monitors undecided. */
     void cutOff() {
         for (int i = 0; i < monitors.length; i++) {
             undecided[i] |= awaits(i);
@@ -149,7 +149,7 @@ final class Monitors {
         return ask(monitor, null, () -> monitors[monitor].atEnd(shown[monitor], fair));
     }
 
-    /** Tells the monitors that another round begins. */
+    /** Notifies the monitors that another round is starting. */
     void nextRound() {
         for (int i = 0; i < monitors.length; i++) {
             try {
@@ -160,7 +160,7 @@ final class Monitors {
         }
     }
 
-    /** Records which monitors had something to check in the round that has ended. */
+    /** Records which monitors had something to check in the round that just ended. */
     void endRound() {
         for (int i = 0; i < monitors.length; i++) {
             if (monitors[i] != null) {
@@ -170,7 +170,7 @@ final class Monitors {
         }
     }
 
-    /** Ends the last round, and remarks on each invariant that had something to check. */
+    /** Ends the last round, and adds a remark for each invariant that had something to check. */
     void end() {
         endRound();
         for (int i = 0; i < monitors.length; i++) {

@@ -14,10 +14,10 @@ public record NodeChange(String node, NodeState before, NodeState after) {
      * A field with a new value.
      *
      * @param before the old value, or null for a new field
-     * @param after the new value, or null for a field that is gone
+     * @param after the new value, or null for a removed field
      */
     public record FieldChange(String field, String before, String after) {
-        /** Returns true if the field had a value before and has another one now. */
+        /** Returns true if the field had a value before and has a different one now. */
         public boolean replaced() {
             return before != null && after != null;
         }
@@ -28,7 +28,7 @@ public record NodeChange(String node, NodeState before, NodeState after) {
         return between(before == null ? Map.of() : before.fields(), after.fields());
     }
 
-    /** Returns the fields that differ between two states: changed and new ones first, then those that are gone. */
+    /** Returns the fields that differ between two states: changed and new ones first, then removed ones. */
     public static List<FieldChange> between(Map<String, String> before, Map<String, String> after) {
         List<FieldChange> changes = new ArrayList<>();
         after.forEach((field, value) -> {

@@ -25,18 +25,20 @@ import java.util.Optional;
 /**
  * An execution identified by a search's seed and its number. It is reproducible everywhere.
  *
- * @param number the number, from 0
+ * @param number the 0-based execution number
  */
 public record NumberedExecution(long seed, long number) {
-    /** The time between two rounds of a target that states neither a time to recover nor a time to react. */
+    /** The time between two rounds if the target specifies neither a recovery time nor a reaction time. */
     private static final int DEFAULT_RECOVERY_MILLIS = 10_000;
 
-    /** The parts of a strategy that have their own generators, so that a draw of one does not affect the others. */
+    /**
+     * The parts of a strategy that have their own generators, so that a draw in one part does not affect the others.
+     */
     enum Part {
         FEW_FAULTS, PREEMPTIONS, PHASES, TIMES, TIMERS, ROUNDS, ROLLOUT, CALLS, PACKET_FAULTS, PACKETS
     }
 
-    /** Returns the generator for all choices of the strategy. */
+    /** Returns the generator for all of the strategy's choices. */
     public Rng rng() {
         return Rng.ofExecution(seed, number);
     }
@@ -63,7 +65,7 @@ public record NumberedExecution(long seed, long number) {
         });
     }
 
-    /** Returns the strategy of one round. {@link WithEnd#of} explains the last two parameters. */
+    /** Returns the strategy for one round. {@link WithEnd#of} explains the last two parameters. */
     private Strategy round(StrategyFactory factory, FuzzSettings settings, Coordinator coordinator, Limits limits,
             int settleMillis, double settleShare) {
         Target target = coordinator.target();
@@ -96,7 +98,7 @@ public record NumberedExecution(long seed, long number) {
         return new WarmUp(strategy, phases, mayWait ? end.nanos() : 0);
     }
 
-    /** @param faulty true if the strategy is certain to have faults. Some rounds must stay without any. */
+    /** @param faulty true if the strategy is certain to inject faults. Some rounds must remain fault-free. */
     private Strategy aimed(Strategy strategy, WithEnd end, FuzzSettings settings, boolean faulty) {
         Strategy aimed = AtCalls.sometimes(strategy, end, settings, rng(Part.CALLS));
         if (faulty || aimed != strategy) {

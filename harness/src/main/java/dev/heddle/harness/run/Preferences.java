@@ -11,17 +11,20 @@ import java.util.Map;
  *
  * @param timing when timers may fire
  * @param commands the maximum number of client commands per execution; -1 draws a number for each execution
- * @param weights the weights by the name of the move; all others are drawn
+ * @param weights the weights by move name; all others are drawn
  * @param maxClockSkew the maximum offset of a node's clocks
- * @param settleShare the share of executions with a recovery phase, if the target supports it
+ * @param settleShare the fraction of executions with a recovery phase, if the target supports it
  * @param limits the length of an execution
- * @param reaction the simulated time in which the target reacts to a fault, such as the timeout of its failure detector;
- *     zero if it reacts to messages only
+ * @param reaction the simulated time that the target takes to react to a fault, such as the timeout of its failure
+ *     detector; zero if it reacts to messages only
  */
 public record Preferences(
         Timing timing, int commands, Map<String, Double> weights, Duration maxClockSkew, double settleShare,
         Limits limits, Duration reaction) {
-    /** The default share is low, because a recovery phase can take several times as long as the rest of the execution. */
+    /**
+     * The default fraction is low, because a recovery phase can take several times as long as the rest of the
+     * execution.
+     */
     private static final double DEFAULT_SETTLE_SHARE = 0.1;
 
     /** The defaults: all weights are drawn, and clocks are off by at most half a second. */

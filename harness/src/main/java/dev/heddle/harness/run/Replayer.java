@@ -9,12 +9,12 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import java.util.List;
 
-/** Replays schedules of one target. */
+/** A runner that replays schedules of one target. */
 public final class Replayer implements AutoCloseable {
     /**
      * The result of a replay.
      *
-     * @param skippedEvents the positions in the schedule, from 1, of events that were not possible; empty for a strict
+     * @param skippedEvents the 1-based schedule positions of events that were not possible; empty for a strict
      *     replay
      */
     public record Result(Outcome outcome, List<Integer> skippedEvents) {
@@ -36,7 +36,7 @@ public final class Replayer implements AutoCloseable {
             hint = Likeness.hint(name, known);
         }
 
-        /** Returns the event's position in the schedule, from 1. */
+        /** Returns the event's 1-based position in the schedule. */
         public int event() {
             return event;
         }

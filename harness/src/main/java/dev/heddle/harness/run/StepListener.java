@@ -3,7 +3,7 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.world.World;
 
-/** Called after each step of an execution. */
+/** A listener that is called after each step of an execution. */
 @FunctionalInterface
 public interface StepListener {
     /** Ignores every step. */
@@ -11,7 +11,7 @@ public interface StepListener {
 
     void stepped(Action action, World world);
 
-    /** Returns true if the application's log is to be recorded; it costs time, so by default it is not. */
+    /** Returns true if the application's log should be recorded. Recording is slow, so it is off by default. */
     default boolean recordsLog() {
         return false;
     }

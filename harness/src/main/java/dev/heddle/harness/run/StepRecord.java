@@ -11,8 +11,8 @@ import java.util.List;
 /**
  * One step of an execution and everything that it did.
  *
- * @param nanos the time since the beginning in simulated time, and {@link Event#UNTIMED} in other models
- * @param chosen false for a step that a fixed rule determined, as in a recovery phase and in simulated time
+ * @param nanos the time since the start if time is simulated, or {@link Event#UNTIMED} in other models
+ * @param chosen false for a step determined by a fixed rule, as in a recovery phase and in simulated time
  * @param node the effect on the node that ran, or null if no node did
  * @param cuts the links that are cut after the step, such as {@code n1 -> n2}
  */
@@ -23,8 +23,8 @@ public record StepRecord(
      *
      * @param sent the deliveries that the step made possible: messages sent, timers armed, tasks submitted
      * @param log the lines that the application logged or printed
-     * @param uncaught the exception that no code of the application handled, or null
-     * @param suspended true if the code has not returned, because it waits or is preempted
+     * @param uncaught the exception that no application code handled, or null
+     * @param suspended true if the code has not returned, because it is waiting or preempted
      */
     public record Output(
             List<Handover> sent, List<Answer> answers, List<LogLine> log, Uncaught uncaught, boolean suspended) {
@@ -34,7 +34,7 @@ public record StepRecord(
             log = List.copyOf(log);
         }
 
-        /** Returns the task that will continue the code of the step, or null if the code was not preempted. */
+        /** Returns the task that will resume the step's code, or null if the code was not preempted. */
         public Run resumption() {
             for (Handover created : sent) {
                 if (created instanceof Run run && run.resumesAt() != null) {
@@ -45,7 +45,7 @@ public record StepRecord(
         }
     }
 
-    /** A reply to a client, which arrives at once. */
+    /** A reply to a client, which arrives immediately. */
     public record Answer(String from, String client, String text) {
         public Answer {
             text = Secrets.mask(text);
@@ -63,7 +63,7 @@ public record StepRecord(
         cuts = List.copyOf(cuts);
     }
 
-    /** Returns the event as a schedule contains it: in simulated time, with its time. */
+    /** Returns the event as it appears in a schedule, with a timestamp if time is simulated. */
     public Event scheduled() {
         return nanos == Event.UNTIMED ? event : new At(nanos, event);
     }

@@ -24,7 +24,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Turns the steps of one execution into records. Renders values immediately, before they can change. */
+/**
+ * A recorder that turns the steps of one execution into records. Renders values immediately, before they can change.
+ */
 final class StepRecorder {
     private final Map<String, NodeState> states = new HashMap<>();
     private int sentBefore;
@@ -36,7 +38,7 @@ final class StepRecorder {
         History history = world.history();
         Event event = At.plain(action.toEvent());
         if (event instanceof Command command && !history.isCurrentChosen()) {
-            // No schedule holds the queries of a recovery phase, so their secrets need not be restorable.
+            // Recovery phase queries never appear in a schedule, so their secrets need not be restorable.
             event = new Command(command.client(), command.node(), Secrets.mask(command.text()));
         }
         // In simulated time, a delivery is automatic even if a fault was attempted during it and missed.

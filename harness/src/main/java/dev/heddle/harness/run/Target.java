@@ -33,7 +33,7 @@ public interface Target {
                 .toList();
     }
 
-    /** Returns the commands of clients. By default there are none. */
+    /** Returns the client commands. By default there are none. */
     default Workload workload() {
         return Workload.NONE;
     }
@@ -53,7 +53,7 @@ public interface Target {
         return Set.of();
     }
 
-    /** Returns the part of those faults that servers get. */
+    /** Returns the settings that control how those faults apply to servers. */
     default ServerFaults serverFaults() {
         return ServerFaults.DEFAULT;
     }

@@ -11,16 +11,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Creates configured targets of one kind. This is all that the command line and JUnit need to know about them.
+ * A factory for configured targets of one kind. This is all that the command line and JUnit need to know about them.
  *
  * <p>The implementation may have its own class loader, a child of the engine's.
  */
 public interface TargetFactory {
     /**
-     * A bug that can be switched on.
+     * A bug that can be enabled.
      *
      * @param id the name on the command line and in schedules
-     * @param summary a description in one line
+     * @param summary a one-line description
      * @param options the target options that are set with the bug unless the user sets them
      * @param needs further command line options that the bug requires
      */
@@ -37,11 +37,11 @@ public interface TargetFactory {
     }
 
     /**
-     * An option of the target.
+     * A target option.
      *
      * @param name the name on the command line and in schedules
      * @param values a description of the values; empty if the option has no value
-     * @param summary a description in one line
+     * @param summary a one-line description
      */
     record Option(String name, String values, String summary) {}
 
@@ -56,9 +56,7 @@ public interface TargetFactory {
     /** Returns the bugs in display order. */
     List<Bug> bugs();
 
-    /**
-     * Returns the header with options added that its bugs need. If several bugs set an option, the first one decides.
-     */
+    /** Returns the header with the options that its bugs need. If several bugs set an option, the first one wins. */
     default Header completed(Header header) {
         SortedMap<String, String> options = new TreeMap<>(header.targetOptions());
         for (String id : header.bugs()) {

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Writes an execution as text: one line per event, with the effects indented below. Steps that no strategy chose are
- * indented further.
+ * A writer that renders an execution as text: one line per event, with the effects indented below. Steps that no
+ * strategy chose are indented further.
  *
- * <p>As a listener it writes while the execution runs, without the application's log, so that audits compare what the
- * engine controls.
+ * <p>As a listener it writes while the execution runs, without the application's log, so that the determinism check
+ * compares what the engine controls.
  */
 public final class TraceWriter implements StepListener {
     private static final String INDENT = "  ";
@@ -41,7 +41,7 @@ public final class TraceWriter implements StepListener {
         effects(step).forEach(effect -> lines.accept(indent + INDENT + effect));
     }
 
-    /** Returns a line for each thing that the step did, changes of the node's state first. */
+    /** Returns a line for each effect of the step, starting with changes to the node's state. */
     public static List<String> effects(StepRecord step) {
         List<String> effects = new ArrayList<>();
         if (step.node() != null) {

@@ -2,7 +2,7 @@ package dev.heddle.harness.schedule;
 
 import dev.heddle.harness.library.SpecialCase;
 
-/** The packages of libraries and of Heddle. All other classes belong to the application. */
+/** The packages that belong to libraries or Heddle. All other classes belong to the application. */
 public final class ApplicationCode {
 
     private ApplicationCode() {}
@@ -18,7 +18,7 @@ public final class ApplicationCode {
         return className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);
     }
 
-    /** Returns true for a class of the JDK, Scala or the actor library. */
+    /** Returns true for a class from the JDK, Scala or the actor library. */
     static boolean isLibrary(String className) {
         return SpecialCase.NOT_APPLICATION.appliesTo(className);
     }

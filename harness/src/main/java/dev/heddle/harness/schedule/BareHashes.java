@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Replaces identity hashes that an object's {@code toString} shows as bare numbers, as in
- * {@code SingleKillSwitch(1826771953)}. The text alone does not show if such a number is a hash or data, so each number
- * is compared with the hashes of the object and of the objects that it refers to.
+ * A filter that replaces identity hashes that an object's {@code toString} shows as bare numbers, as in
+ * {@code SingleKillSwitch(1826771953)}. The text alone does not show whether such a number is a hash or data, so each
+ * number is compared with the hashes of the object and of the objects that it refers to.
  */
 public final class BareHashes {
     private static final int MIN_DIGITS = 4;
@@ -29,8 +29,8 @@ public final class BareHashes {
             Pattern.compile("(?<![0-9A-Za-z@])[0-9a-f]{" + MIN_DIGITS + ",10}(?![0-9A-Za-z])");
 
     /**
-     * The text that replaces a hash. With {@code -XX:hashCode=2}, every object has this hash, so an audit sees the same
-     * text in such a JVM.
+     * The text that replaces a hash. With {@code -XX:hashCode=2}, every object has this hash, so the determinism check
+     * sees the same text in such a JVM.
      */
     private static final String REPLACEMENT = "1";
 
@@ -74,7 +74,9 @@ public final class BareHashes {
         return CANDIDATE.matcher(text).replaceAll(found -> hashes.contains(found.group()) ? REPLACEMENT : "$0");
     }
 
-    /** Returns true if a string has a word of enough hexadecimal digits. This is much faster than the pattern. */
+    /**
+     * Returns true if a string contains a word with enough hexadecimal digits. This is much faster than the pattern.
+     */
     private static boolean hasHexWord(String text) {
         int run = 0;
         for (int i = 0; i <= text.length(); i++) {
@@ -94,12 +96,12 @@ public final class BareHashes {
         return character >= 'a' && character <= 'z' || character >= 'A' && character <= 'Z';
     }
 
-    /** Returns true for strings, numbers, actor references and other values of libraries, which show no hash. */
+    /** Returns true for strings, numbers, actor references and other library values, which show no hash. */
     private static boolean isValue(Object object) {
         return object == null || object instanceof Comparable && ObjectType.isInLibrary(object.getClass());
     }
 
-    /** Returns the object and the objects that it refers to, the nearest first. */
+    /** Returns the object and the objects that it refers to, nearest first. */
     private static List<Object> reachable(Object root) {
         List<Object> objects = new ArrayList<>(List.of(root));
         for (int i = 0; i < objects.size() && objects.size() < MAX_OBJECTS; i++) {

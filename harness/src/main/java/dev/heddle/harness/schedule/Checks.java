@@ -3,13 +3,13 @@ package dev.heddle.harness.schedule;
 import java.util.List;
 
 /**
- * The checks of an execution, as the user selected them.
+ * The checks that the user selected for an execution.
  *
- * @param invariants ids of the selected invariants; empty for the target's usual ones
+ * @param invariants ids of the selected invariants; empty for the target's defaults
  * @param skipped ids of the invariants that are not checked, even if they are selected
  */
 public record Checks(List<String> invariants, List<String> skipped) {
-    /** The target's usual invariants. */
+    /** The target's default invariants. */
     public static final Checks DEFAULT = new Checks(List.of(), List.of());
 
     public Checks {

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 
 /**
  * The fields of a class as its author declared them, recovered from the output of the Java and Scala compilers. Both
- * the text of messages and the text of clients' commands are based on this description.
+ * message text and client command text are based on this description.
  */
 public final class ClassFields {
     private ClassFields() {}
 
     /**
-     * Returns the fields that hold an object's state, those of its superclasses first. Omits static and transient
-     * fields, and those that the compiler marks as its own, such as the reference to an enclosing actor.
+     * Returns the fields that hold an object's state, superclass fields first. Omits static and transient
+     * fields, and synthetic fields, such as the reference to an enclosing actor.
      */
     public static List<Field> of(Class<?> type) {
         List<Field> all = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class ClassFields {
         }
     }
 
-    /** Returns true for a lazy value of Scala, which is computed on first use, and for the flags of such values. */
+    /** Returns true for a Scala lazy val, which is computed on first use, and for the flags of such values. */
     public static boolean isLazy(Field field) {
         String name = field.getName();
         return name.startsWith("bitmap$") || name.contains("$lzy")

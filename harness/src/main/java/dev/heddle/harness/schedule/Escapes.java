@@ -1,8 +1,8 @@
 package dev.heddle.harness.schedule;
 
 /**
- * Escapes text so that it fits on one line: {@code \n \t \\} and {@code \}{@code uXXXX} for other control characters,
- * line separators, unpaired surrogates and a space at either end.
+ * The escape sequences that keep text on one line: {@code \n \t \\} and {@code \}{@code uXXXX} for other control
+ * characters, line separators, unpaired surrogates and a space at either end.
  */
 public final class Escapes {
     private Escapes() {}
@@ -31,7 +31,7 @@ public final class Escapes {
     }
 
     /**
-     * Returns the original of an escaped text.
+     * Unescapes a string.
      *
      * @throws IllegalArgumentException if an escape is not valid
      */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * An event of a schedule. It contains names instead of references to live objects, so it can be written, read and
+ * An event in a schedule. It contains names instead of references to live objects, so it can be written, read and
  * edited.
  *
  * <p>{@link Vocabulary} lists the kinds of event that can be read.
@@ -17,7 +17,7 @@ public interface Event {
     /** Returns the event's line in a schedule, without a line break. */
     String line();
 
-    /** Returns the keyword with which the event's line begins. */
+    /** Returns the keyword that starts the event's line. */
     default String keyword() {
         return line().split(" ", 2)[0];
     }
@@ -34,7 +34,7 @@ public interface Event {
 
     /**
      * Returns the time of the event since the beginning of the execution, in nanoseconds, or {@link #UNTIMED}. In
-     * simulated time, every event of a schedule has one.
+     * simulated time, every event in a schedule has a timestamp.
      */
     default long atNanos() {
         return UNTIMED;
@@ -50,7 +50,7 @@ public interface Event {
         return false;
     }
 
-    /** Returns the delivery that this event performs, disturbs or prevents, or null if there is none. */
+    /** Returns the delivery that this event performs, disrupts or prevents, or null if there is none. */
     default Delivery delivery() {
         return null;
     }
@@ -65,7 +65,7 @@ public interface Event {
         return nodes().contains(node);
     }
 
-    /** Returns this event with the node removed, or null if the event cannot do without the node. */
+    /** Returns this event with the node removed, or null if the event requires the node. */
     default Event withoutNode(String node) {
         return concerns(node) ? null : this;
     }
@@ -75,12 +75,12 @@ public interface Event {
         return false;
     }
 
-    /** Returns true if this event ends the fault that an earlier event began. */
+    /** Returns true if this event ends the fault that an earlier event started. */
     default boolean ends(Event earlier) {
         return false;
     }
 
-    /** Returns less severe events that may have the same effect, the mildest last. */
+    /** Returns less severe events that may have the same effect, mildest last. */
     default List<Event> milderForms() {
         return List.of();
     }
@@ -103,7 +103,7 @@ public interface Event {
      * The identity of a message between two actors.
      *
      * @param text the text of the message's contents
-     * @param occurrence the number of the message among those with the same sender, receiver and text, from 1
+     * @param occurrence the 1-based position of the message among those with the same sender, receiver and text
      */
     record Envelope(String from, String to, String text, int occurrence) {
         public Envelope {

@@ -4,11 +4,11 @@ import dev.heddle.harness.secret.Secrets;
 import java.util.Arrays;
 
 /**
- * Shortens the texts of an application's values, so that a line of a report stays readable. Secrets are masked first,
+ * Shortened forms of application values, which keep report lines readable. Secrets are masked first,
  * because an excerpt may lack their keys.
  */
 public final class Excerpt {
-    /** The number of characters up to which a value is shown whole. */
+    /** The maximum length of a value that is shown in full. */
     private static final int MAX_VALUE = 160;
     /** The number of characters that are kept on each side of a difference, and at the beginning of a string. */
     private static final int CONTEXT = 30;
@@ -29,8 +29,8 @@ public final class Excerpt {
     }
 
     /**
-     * Returns a string in one line that shows where it first differs from another text. Leaves out the equal parts of a
-     * long text, and escapes line breaks, because they may be the difference.
+     * Returns a one-line excerpt that shows where a string first differs from another. Omits the common parts of long
+     * strings, and escapes line breaks, because they may be the difference.
      */
     public static String contrasted(String text, String other) {
         String line = Escapes.escape(Secrets.mask(text));

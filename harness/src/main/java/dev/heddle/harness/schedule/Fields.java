@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The fields that make up the value of an application's class, those of its superclasses first. */
+/** The fields that make up the value of an application class, superclass fields first. */
 final class Fields {
     private static final ClassValue<Map<Field, String>> OF_APPLICATION = new ClassValue<>() {
         @Override

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The format of one kind of event line, given by an example. Parses the part of the line after the first word.
+ * The format of one kind of event line, defined by an example. Parses the part of the line after the first word.
  *
  * <p>Every method throws an {@link IllegalArgumentException} if the text does not have the expected format.
  */
@@ -18,7 +18,7 @@ public record Form(String example) {
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,9})?s");
     private static final int DECIMALS = 9;
 
-    /** A timer or task of an actor. */
+    /** An actor's timer or task. */
     public record Owned(String owner, String name, int occurrence) {}
 
     /** Parses a name, which contains no space. */
@@ -92,12 +92,12 @@ public record Form(String example) {
         return new BigDecimal(text.substring(0, text.length() - 1)).movePointRight(DECIMALS).longValueExact();
     }
 
-    /** Returns a time in seconds: {@code 14.2s}. */
+    /** Formats a time in seconds: {@code 14.2s}. */
     public static String seconds(long nanos) {
         return BigDecimal.valueOf(nanos, DECIMALS).stripTrailingZeros().toPlainString() + "s";
     }
 
-    /** Returns smaller positive numbers with one significant digit, the smallest last: 40, 10 and 1 for 42. */
+    /** Returns smaller positive numbers with one significant digit, smallest last: 40, 10 and 1 for 42. */
     public static List<Long> rounder(long number) {
         long unit = 1;
         while (unit * 10 <= number) {

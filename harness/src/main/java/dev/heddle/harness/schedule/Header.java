@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param targetOptions the target's options
  * @param timing when timers may fire
  * @param checks the selected invariants
- * @param violation the shape of the recorded violation, or empty
+ * @param violation the failure signature of the recorded violation, or empty
  * @param servers the servers outside the JVM with their major versions, such as {@code postgresql-15}
  */
 public record Header(
@@ -43,7 +43,7 @@ public record Header(
                 Checks.DEFAULT, "", List.of());
     }
 
-    /** Returns the same header with another violation's shape; empty removes it. */
+    /** Returns the same header with a different failure signature; an empty string removes it. */
     public Header withViolation(String shape) {
         return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, shape, servers);
     }

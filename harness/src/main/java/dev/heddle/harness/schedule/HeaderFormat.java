@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reads and writes the header lines of a schedule. Each instance reads one file. */
+/** A reader and writer for the header lines of a schedule. Each instance reads one file. */
 final class HeaderFormat {
     private static final List<String> REQUIRED = List.of("target", "nodes", "network", "seed");
     private static final List<String> OPTIONAL = List.of(

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
  *
  * @param leastMicros the shortest latency, in microseconds
  * @param mostMicros the longest latency, in microseconds
- * @param loss the share of messages that the network loses at first: a {@code fifo} network sends them again, which
- *     takes {@value #RETRANSMISSION_MICROS} microseconds more; a {@code udp} network does not
+ * @param loss the fraction of messages that the network loses at first: a {@code fifo} network retransmits them, which
+ *     takes {@value #RETRANSMISSION_MICROS} microseconds longer; a {@code udp} network does not
  */
 public record Latency(long leastMicros, long mostMicros, double loss) {
-    /** Linux waits at least this long before it repeats a TCP segment (TCP_RTO_MIN). */
+    /** Linux waits at least this long before it retransmits a TCP segment (TCP_RTO_MIN). */
     public static final long RETRANSMISSION_MICROS = 200_000;
 
     /** One building. */

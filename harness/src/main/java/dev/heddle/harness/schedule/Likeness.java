@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Suggests the known name that is most similar to a misspelt one. */
+/** Spelling suggestions: finds the known name that is closest to a misspelt one. */
 public final class Likeness {
     private Likeness() {}
 
@@ -22,8 +22,8 @@ public final class Likeness {
     }
 
     /**
-     * Returns the edit distance: an insertion, deletion, replacement or swap of neighbours counts one. An added or
-     * removed digit counts two and a changed digit three, since another number is rarely a typing error.
+     * Returns the edit distance: an insertion, deletion, replacement or swap of neighbours costs one. An added or
+     * removed digit costs two and a changed digit three, since a different number is rarely a typo.
      */
     private static int distance(String a, String b) {
         int[][] d = new int[a.length() + 1][b.length() + 1];

@@ -10,11 +10,11 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * Renders objects as text that is the same in every JVM.
+ * A renderer that converts objects to text that is the same in every JVM.
  *
  * <p>An object's own {@code toString} is used unless it shows an identity hash. Otherwise, and for collections, records
- * and case classes, the text is made of the object's contents: {@code Store{amount=2}}. Sets and maps without a defined
- * order are sorted by the texts of their elements. An ellipsis replaces cycles and parts beyond the depth or size
+ * and case classes, the text is built from the object's contents: {@code Store{amount=2}}. Sets and maps without a
+ * defined order are sorted by their elements' text. An ellipsis replaces cycles and parts beyond the depth or size
  * limit. If a method of an object throws, the text names the exception instead of that object's contents.
  *
  * <p>{@link #capture} takes a snapshot of a mutable object for rendering later.
@@ -78,7 +78,7 @@ public final class ObjectText {
     }
 
     /**
-     * Reports the name and value of each field of an application's object, those of its superclasses first. Fields that
+     * Reports the name and value of each field of an application object, superclass fields first. Fields that
      * hold library objects, such as a logger or an actor's context, are left out.
      *
      * @param changing true to leave out fields that never change, such as a name that the constructor sets
@@ -100,7 +100,7 @@ public final class ObjectText {
     }
 
     /**
-     * Returns true if the texts of two snapshots differ.
+     * Returns true if two snapshots render differently.
      *
      * @param sharedMemory true to ignore changes within thread-safe objects
      */
@@ -178,7 +178,7 @@ public final class ObjectText {
         return own == null ? parts : new OwnText(own, threadSafeObjects > threadSafeBefore ? parts : null);
     }
 
-    /** Replaces mutable parts by snapshots. Returns true if all parts are immutable. */
+    /** Replaces mutable parts with snapshots. Returns true if all parts are immutable. */
     private boolean capture(Parts parts) {
         boolean constant = true;
         for (int i = 0; i < parts.values().length; i++) {

@@ -37,13 +37,13 @@ final class ObjectType {
             try {
                 return new ObjectType(type);
             } catch (LinkageError unreadable) {
-                // The type of a field or parameter is not on the classpath, so treat the class as having only a string.
+                // The type of a field or parameter is not on the classpath, so treat the class as opaque text.
                 return get(String.class);
             }
         }
     };
 
-    /** Returns the parts of an object; null for classes whose objects have only a string. */
+    /** Returns the parts of an object; null for classes whose instances are treated as opaque text. */
     private final Function<Object, Parts> contents;
     private final boolean constant;
     private final boolean fixed;
@@ -74,7 +74,7 @@ final class ObjectType {
         return data;
     }
 
-    /** Returns true if the class is made for changes by several threads. */
+    /** Returns true if the class is designed for concurrent modification. */
     boolean isThreadSafe() {
         return threadSafe;
     }
@@ -113,7 +113,8 @@ final class ObjectType {
             try {
                 ownText = !contents.apply(object).generatedText().equals(object.toString());
             } catch (Throwable unreadable) {
-                // Decide with a later object of this class. Show this object's parts as far as they can be read.
+                // Defer the decision to a later instance of this class. Show this object's parts as far as they can be
+                // read.
                 StableText.passOn(unreadable);
                 return false;
             }

@@ -2,7 +2,7 @@ package dev.heddle.harness.schedule;
 
 import java.util.Locale;
 
-/** Formats numbers with a noun: {@code 1 delivery}, {@code 1,024 deliveries}. */
+/** A formatter for counts with a noun: {@code 1 delivery}, {@code 1,024 deliveries}. */
 public final class Quantity {
     private Quantity() {}
 

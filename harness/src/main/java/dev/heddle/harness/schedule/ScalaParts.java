@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reads the parts of Scala's collections and case classes. Uses reflection, so Scala may have any version or be absent.
+ * A reader for the parts of Scala collections and case classes. Uses reflection, so Scala may be of any version, or
+ * absent.
  */
 public final class ScalaParts {
     private static final Form PAIR = new Form("", " -> ", "");
@@ -35,7 +36,7 @@ public final class ScalaParts {
         if (isProduct(type)) {
             return product(type);
         } else if (type.getName().matches(".*(Stream|LazyList|View).*")) {
-            return null; // Their elements may be endless.
+            return null; // These collections may be infinite.
         }
         return implementing(type, "scala.collection.Iterable") == null ? null : collection(type);
     }
@@ -53,7 +54,7 @@ public final class ScalaParts {
         };
     }
 
-    /** Returns the names of a case class's fields, those of its constructor first. */
+    /** Returns the names of a case class's fields, constructor fields first. */
     private static List<String> fieldNames(Class<?> type) {
         return Fields.of(type).keySet().stream()
                 .filter(field -> field.getDeclaringClass() == type && !ClassFields.isLazy(field))

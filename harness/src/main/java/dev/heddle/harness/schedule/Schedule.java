@@ -18,7 +18,7 @@ public record Schedule(Header header, List<Event> events) {
         return (int) events.stream().filter(e -> e instanceof Event.External).count();
     }
 
-    /** Returns the length in words: {@code 18 steps}, or {@code 3 events} in simulated time. */
+    /** Returns a description of the length: {@code 18 steps}, or {@code 3 events} in simulated time. */
     public String length() {
         return Quantity.of(events.size(), header.timing().simulated() ? "event" : "step");
     }

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads and writes schedules as UTF-8 text: a first line with the version, headers, a blank line, one event per line.
+ * The UTF-8 text format for schedules: a first line with the version, headers, a blank line, one event per line.
  *
- * <p>Reading executes nothing. Unknown input is rejected with file, line and reason.
+ * <p>Reading never executes code. Unknown input is rejected with file, line and reason.
  */
 public final class ScheduleFormat {
     static final String MAGIC = "heddle-schedule";
     private static final int VERSION = 1;
-    /** The version of schedules in simulated time. */
+    /** The format version for schedules in simulated time. */
     private static final int TIMED_VERSION = 2;
     private static final int MIB = 1 << 20;
     /** The maximum length of a line, in UTF-16 code units. */

@@ -6,15 +6,15 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * The way in which a schedule file came about, which its header {@code origin} states. The claim {@code found} is
- * followed by a checksum of the other headers and the events, so it lapses when the file is edited.
+ * The provenance of a schedule file, as stated in its {@code origin} header. The claim {@code found} is
+ * followed by a checksum of the other headers and the events, so it becomes invalid when the file is edited.
  */
 public enum ScheduleOrigin {
-    /** A search has found the schedule, and only Heddle's minimizer may have changed it. */
+    /** A search found the schedule, and only Heddle's minimizer may have changed it. */
     FOUND("found"),
-    /** A person has changed the schedule, in an editor or in the debugger. */
+    /** The schedule was changed by hand, in an editor or in the debugger. */
     EDITED("edited"),
-    /** A person has written the schedule. This is the default, because Heddle adds the header to all its own files. */
+    /** The schedule was written by hand. This is the default, because Heddle adds the header to all its own files. */
     WRITTEN("written by hand");
 
     static final String KEY = "origin";

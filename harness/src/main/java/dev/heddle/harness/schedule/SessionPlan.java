@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The command that runs the code of a client once, such as {@code session-seed 4711 steps 1 2 5}.
+ * The command that runs a client's code once, such as {@code session-seed 4711 steps 1 2 5}.
  *
- * @param seed decides all values that the session draws; with 0, each is the lowest
- * @param steps the numbers of the repetitions of the session's loop. Each draws its own values, so that removing one
+ * @param seed determines all values that the session draws; with 0, every draw returns its lowest value
+ * @param steps the iteration numbers of the session's loop. Each iteration draws its own values, so that removing one
  *     does not change the others.
  */
 public record SessionPlan(int seed, List<Integer> steps) {
@@ -23,7 +23,7 @@ public record SessionPlan(int seed, List<Integer> steps) {
         steps = List.copyOf(steps);
     }
 
-    /** Reads the text of a command. Returns empty for any other command. */
+    /** Parses the text of a command. Returns empty for any other command. */
     public static Optional<SessionPlan> parse(String command) {
         Matcher parts = TEXT.matcher(command);
         return !parts.matches() ? Optional.empty() : Optional.of(new SessionPlan(Integer.parseInt(parts.group(1)),
@@ -31,7 +31,7 @@ public record SessionPlan(int seed, List<Integer> steps) {
                         : Stream.of(parts.group(3).strip().split(" ")).map(Integer::valueOf).toList()));
     }
 
-    /** Returns the plans with fewer steps or lower values, the simplest first. */
+    /** Returns the plans with fewer steps or lower values, simplest first. */
     public List<SessionPlan> simpler() {
         List<SessionPlan> plans = new ArrayList<>(List.of(new SessionPlan(seed, List.of())));
         steps.forEach(step -> plans.add(

@@ -2,7 +2,7 @@ package dev.heddle.harness.schedule;
 
 import java.util.regex.Pattern;
 
-/** Removes identity hashes and lambda numbers, which differ from run to run, from texts of objects. */
+/** A filter that strips identity hashes and lambda numbers from an object's text, because they differ between runs. */
 public final class StableText {
     /** Matches a long hash after any name, and a short one only after a class name, so that {@code key@17} stays. */
     private static final Pattern IDENTITY_HASH = Pattern.compile(

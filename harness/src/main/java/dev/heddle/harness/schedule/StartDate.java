@@ -5,12 +5,12 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 
-/** The time that the wall clocks show when an execution begins. */
+/** The wall-clock time at the start of an execution. */
 public record StartDate(Instant instant) {
     /** The limit that keeps the clocks, which count nanoseconds since 1970 in a {@code long}, from overflowing. */
     private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
 
-    /** The date of an execution for which neither its schedule nor its scenario has one. */
+    /** The start date of an execution if neither its schedule nor its scenario specifies one. */
     public static final StartDate DEFAULT = parse("2026-01-01");
 
     /** @throws IllegalArgumentException unless the time lies between the years 1970 and 2200 */
@@ -21,7 +21,7 @@ public record StartDate(Instant instant) {
     }
 
     /**
-     * Parses a time with its offset, or a day, which begins at midnight in UTC.
+     * Parses a time with its offset, or a date, which is taken as midnight UTC.
      *
      * @throws IllegalArgumentException if the text is neither, or is out of range
      */
@@ -36,7 +36,7 @@ public record StartDate(Instant instant) {
         }
     }
 
-    /** Returns the text in the header of a schedule. */
+    /** Returns the text used in a schedule header. */
     public String id() {
         return instant.toString();
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The model of time in an execution.
+ * The time model of an execution.
  *
  * @param latency the latencies between nodes; only simulated time uses them
  * @param beginsAt the date that replaces the target's own, or null
@@ -13,9 +13,9 @@ import java.util.Locale;
 public record Timing(Model model, Latency latency, StartDate beginsAt) {
     /** The rule that decides when messages arrive and timers fire. */
     public enum Model {
-        /** Messages may take any time, and timers may fire at any time. */
+        /** Messages may take arbitrarily long, and timers may fire at any time. */
         ASYNCHRONOUS,
-        /** Messages take an ordinary latency, timers fire when they are due, and the earliest event happens next. */
+        /** Messages have an ordinary latency, timers fire when they are due, and the earliest event happens next. */
         SIMULATED;
 
         /** Returns the name on the command line and in files. */
@@ -38,7 +38,7 @@ public record Timing(Model model, Latency latency, StartDate beginsAt) {
     }
 
     /**
-     * Parses the text of a schedule's header {@code timing}.
+     * Parses the text of a schedule's {@code timing} header.
      *
      * @throws IllegalArgumentException if there is no such model or latency
      */
@@ -61,7 +61,7 @@ public record Timing(Model model, Latency latency, StartDate beginsAt) {
         return model == Model.SIMULATED;
     }
 
-    /** Returns the text of the header {@code timing} in a schedule. The date has a header of its own. */
+    /** Returns the text of a schedule's {@code timing} header. The date has a separate header. */
     public String id() {
         return model.id() + (latency.equals(Latency.DATACENTER) ? "" : " " + latency.id());
     }

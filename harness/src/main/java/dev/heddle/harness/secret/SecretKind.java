@@ -4,26 +4,26 @@ import java.util.BitSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The rules that tell from a key and its value whether the value is a secret. */
+/** The rules that determine from a key and its value whether the value is a secret. */
 enum SecretKind {
-    /** Keys whose values are secret unless they are empty or a switch. */
+    /** Keys whose values are secret unless they are empty or a boolean flag. */
     PASSWORD("(?i)^(?!(null|none|nil|true|false|on|off|optional\\.empty|\\w+\\(\\))$)[^\\p{L}\\p{N}]*+.",
             "password", "passwd", "pwd", "passphrase", "secret", "credential", "apikey", "accesskey", "secretkey",
             "privatekey", "accountkey", "signingkey", "encryptionkey", "jaasconfig", "authuserinfo"),
 
     /**
-     * Keys that protocols also use for harmless values, such as a fencing token. A secret value begins with a scheme of
-     * HTTP, or has a long word that is neither a number nor the name of a class or a field.
+     * Keys that protocols also use for harmless values, such as a fencing token. A secret value starts with an HTTP
+     * authentication scheme, or contains a long word that is not a number, class name or field name.
      */
     TOKEN("^" + SecretKind.SCHEME + "|(?<![\\w+/.~-])(?=[\\d_+/.~-]*+[A-Za-z])[\\w+/.~-]{12,}+(?![\\[({]|=\\w)",
             "token", "authorization", "cookie", "jwt");
 
-    /** The word before the credentials in a header of HTTP. */
+    /** The word before the credentials in an HTTP header. */
     static final String SCHEME = "(?i:Bearer|Basic|Digest|Negotiate|Token|ApiKey) ";
 
     private static final SecretKind[] ALL = values();
 
-    /** The last two letters of all endings, by which most keys are ruled out at once. */
+    /** The last two letters of all suffixes, used to rule out most keys quickly. */
     private static final BitSet LAST_LETTERS = Stream.of(ALL).flatMap(kind -> Stream.of(kind.endings))
             .mapToInt(ending -> lastLetters(ending, ending.length())).collect(BitSet::new, BitSet::set, BitSet::or);
 
@@ -37,7 +37,7 @@ enum SecretKind {
         this.endings = endings;
     }
 
-    /** Returns the kind of the key that ends before an index of a string, or null if the key is harmless. */
+    /** Returns the kind of the key that ends before the given index in a string, or null if the key is harmless. */
     static SecretKind ofKey(String text, int end) {
         int singular = end > 0 && Character.toLowerCase(text.charAt(end - 1)) == 's' ? end - 1 : end;
         if (singular < 2 || !LAST_LETTERS.get(lastLetters(text, singular))) {

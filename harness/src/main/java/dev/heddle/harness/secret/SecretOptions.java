@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The target options with secrets that this JVM was given, which are kept only in memory. The user gives them to a
- * replay in one environment variable. So a schedule can neither choose a variable nor move a secret to another option.
- * Thread-safe.
+ * The target options passed to this JVM that contain secrets. They are kept only in memory. The user supplies them to a
+ * replay in a single environment variable, so a schedule can neither choose a variable nor move a secret to another
+ * option. Thread-safe.
  */
 public final class SecretOptions {
     /** The environment variable with the real options, each {@code KEY=VALUE}, separated by white space. */
@@ -26,7 +26,9 @@ public final class SecretOptions {
         supplied = List.of(variable.split("\\s+"));
     }
 
-    /** Masks an option of the form {@code KEY=VALUE}, and keeps it. Further values of a key get higher numbers. */
+    /**
+     * Masks an option of the form {@code KEY=VALUE}, and keeps it. Later values for the same key get higher numbers.
+     */
     public String maskAndKeep(String target, String option) {
         for (int number = 1;; number++) {
             String mask = Secrets.numbered(number);
@@ -38,7 +40,7 @@ public final class SecretOptions {
     }
 
     /**
-     * Returns the real form of an option.
+     * Returns the unmasked form of an option.
      *
      * @throws IllegalArgumentException if it is unknown; the message says how to supply it
      */
@@ -53,7 +55,7 @@ public final class SecretOptions {
                         + "'; put the whole option with its real value into the environment variable " + VARIABLE));
     }
 
-    /** Returns the environment variables that give a child JVM the options. */
+    /** Returns the environment variables that pass the options to a child JVM. */
     public Map<String, String> environment() {
         return options.isEmpty() ? Map.of() : Map.of(VARIABLE, String.join(" ", options.values()));
     }

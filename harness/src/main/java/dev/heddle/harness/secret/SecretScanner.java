@@ -3,19 +3,22 @@ package dev.heddle.harness.secret;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the secrets in a string. No regular expression runs unless the text has a secret key or a URL. */
+/**
+ * A scanner that finds the secrets in a string. No regular expression runs unless the text contains a secret key or a
+ * URL.
+ */
 final class SecretScanner {
-    /** The text between a key and its value in objects, settings, headers, JSON, Scala's maps and source code. */
+    /** The text between a key and its value in objects, settings, headers, JSON, Scala maps and source code. */
     private static final Pattern SEPARATOR = Pattern.compile("(?:\\\\*+[\"'] *+(?:[:=]|->|,(?= *[\"']))"
             + "|(?:: String)? *+=(?![=>])|: | -> ) *+(?<quote>\"\"\"|\\\\*+[\"'])?");
 
-    /** The password before the host of a URL. A port with parameters is no password, even if they contain an @. */
+    /** The password before the host of a URL. A port with parameters is not a password, even if they contain an @. */
     private static final Pattern URL_PASSWORD =
             Pattern.compile("://[^\\s/:\"',]*+:(?!\\d++[;?][\\w.-]++=)([^\\s/\"']+)@");
 
     private static final Pattern SCHEME = Pattern.compile(SecretKind.SCHEME);
 
-    /** The end of a field of an object or a map. Its value may have spaces. */
+    /** The end of a field in an object or a map. Its value may contain spaces. */
     private static final Pattern FIELD_END = Pattern.compile(", |[ ,][\\w.-]+=|\\R");
 
     private static final Pattern WORD_END = Pattern.compile("[,;]?\\s|[,;]$|\\\\?\"|[,;&][\\w.-]+=");
@@ -25,7 +28,7 @@ final class SecretScanner {
 
     private SecretScanner() {}
 
-    /** Returns the first secret whose key ends after an index, or null. */
+    /** Returns the first secret whose key ends after the given index, or null. */
     static Range next(String text, int from) {
         for (int i = from + 1; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -72,7 +75,7 @@ final class SecretScanner {
         return i >= 0 && ("[({".indexOf(text.charAt(i)) >= 0 || text.startsWith(", ", i - 1));
     }
 
-    /** Returns the end of the text if the quote is missing, because the text may have been cut. */
+    /** Returns the end of the text if the quote is missing, because the text may have been truncated. */
     private static int closingQuote(String text, int start, String quote) {
         int i = start;
         while (i < text.length() && !text.startsWith(quote, i)) {

@@ -16,7 +16,7 @@ public final class SecretStore {
         this.values = values;
     }
 
-    /** Returns a store with the secrets that occur more than once in some texts. */
+    /** Returns a store with the secrets that occur more than once in the given strings. */
     public static SecretStore ofRepeated(List<String> texts) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         texts.forEach(text -> Secrets.replace(text, value -> {
@@ -26,16 +26,17 @@ public final class SecretStore {
         return new SecretStore(counts.keySet().stream().filter(value -> counts.get(value) > 1).toList());
     }
 
-    /** Masks only those secrets of a string that this store can restore. */
+    /** Masks only those secrets in a string that this store can restore. */
     public String maskKnown(String text) {
         return Secrets.replace(
                 text, value -> values.contains(value) ? Secrets.numbered(values.indexOf(value) + 1) : value);
     }
 
     /**
-     * Replaces the numbered masks in a string by their values.
+     * Replaces the numbered masks in a string with their values.
      *
-     * @throws IllegalArgumentException if a value is unknown, or would be shown because it has no secret key there
+     * @throws IllegalArgumentException if a value is unknown, or would be exposed because its key there does not mark
+     *     it as a secret
      */
     public String restore(String text) {
         String restored = Secrets.NUMBERED.matcher(text).replaceAll(mask -> {

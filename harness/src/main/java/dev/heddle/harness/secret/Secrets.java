@@ -8,16 +8,16 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Replaces values whose keys look like secrets by the mask {@code MASKED}.
+ * Secret masking, which replaces values whose keys suggest a secret with the mask {@code MASKED}.
  *
- * <p>A string is masked when it enters a record that is only shown or saved, such as an event, a violation or a line of
- * the log. That is before it is shortened or escaped, which may separate a value from its key. The application and the
- * properties get the real values. A mask says nothing about its value, so messages that differ only in a secret are
- * told apart by their occurrence. A mask that a replay must restore has a number; see {@link SecretStore}. Masking a
- * text again does not change it.
+ * <p>A string is masked when it enters a record that is only shown or saved, such as an event, a violation or a log
+ * line. This happens before it is shortened or escaped, which may separate a value from its key. The application and
+ * the properties see the real values. A mask says nothing about its value, so messages that differ only in a secret are
+ * told apart by their occurrence. A mask that a replay must restore has a number; see {@link SecretStore}. Masking is
+ * idempotent.
  */
 public final class Secrets {
-    /** The beginning of each mask. */
+    /** The prefix of every mask. */
     public static final String MASKED = "MASKED";
 
     static final Pattern NUMBERED = Pattern.compile(MASKED + "_([0-9]{1,9})");
@@ -38,7 +38,7 @@ public final class Secrets {
         return masked;
     }
 
-    /** Masks a whole value if its key says that it is a secret, and otherwise the secrets within the value. */
+    /** Masks a whole value if its key marks it as a secret, and otherwise the secrets within the value. */
     public static String mask(String key, String value) {
         return isSecret(key, value) ? MASKED : mask(value);
     }
@@ -54,7 +54,7 @@ public final class Secrets {
                 start -> line.substring(0, start).replace("\\\"", "").chars().filter(c -> c == '"').count() % 2 == 1);
     }
 
-    /** Returns true if a masked text stands for a real text. */
+    /** Returns true if a masked string matches an unmasked one. */
     public static boolean matches(String masked, String real) {
         return masked.equals(real) || masked.contains(MASKED) && masked.equals(mask(real));
     }
@@ -65,7 +65,7 @@ public final class Secrets {
         return kind != null && value != null && !isMask(value) && kind.isSecret(value);
     }
 
-    /** Replaces each secret in a string by the result of a function. */
+    /** Replaces each secret in a string with the result of a function. */
     public static String replace(String text, UnaryOperator<String> replacement) {
         return replace(text, replacement, start -> true);
     }
@@ -106,13 +106,13 @@ public final class Secrets {
         return MASKED + "_" + number;
     }
 
-    /** Returns a masked text as it would be masked outside of a command or an option. */
+    /** Returns a masked string as it would be masked outside a command or an option. */
     static String withoutNumbers(String text) {
         return NUMBERED.matcher(text).replaceAll(MASKED);
     }
 
     /**
-     * Marks a secret whose key is not part of the text, such as a field of a case class. Texts with different secrets
+     * Marks a secret whose key is not part of the text, such as a field of a case class. Strings with different secrets
      * stay different, so that invariants can compare them, until {@link #mask} removes the hash.
      */
     public static String mark(String value) {

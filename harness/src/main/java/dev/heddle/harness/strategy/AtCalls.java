@@ -20,22 +20,26 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Adds faults between the calls that the application makes to services and servers while it handles commands.
+ * A strategy that injects faults between the calls that the application makes to services and servers while it handles
+ * commands.
  *
- * <p>A handler that writes twice is vulnerable for the millisecond between the writes, which faults at independent
- * times do not hit. Most calls are polls and heartbeats, so calls are grouped by their text, and a frequent call is hit
- * no more often than one that each command causes (compare the failure IDs of Gunawi et al., NSDI 2011). A call that
- * was delayed often gets a second fault just before it ends, when other work has overtaken it.
+ * <p>A handler that writes twice is vulnerable for the millisecond between the writes, which independently timed faults
+ * miss. Most calls are polls and heartbeats, so calls are grouped by their text, and a frequent call is hit no more
+ * often than one that each command causes (compare the failure IDs of Gunawi et al., NSDI 2011). A call that was
+ * delayed often gets a second fault just before it completes, when other work has overtaken it.
  */
 public final class AtCalls implements Strategy {
-    /** The share of rounds that aim at calls. */
+    /** The fraction of rounds that target calls. */
     private static final double SHARE = 0.6;
     /** Each such round draws the probability of a fault at a call from this range. */
     private static final LogUniform RATE = new LogUniform(0.03, 0.3);
     /** The factor by which each fault lowers that probability, so that the system still makes progress. */
     private static final double DECAY = 0.6;
     private static final double SECOND_FAULT = 0.7;
-    /** The messages of servers have no telling text, so this many after each command are taken to be its effects. */
+    /**
+     * Server messages have no distinctive text, so this many messages after each command are attributed to that
+     * command.
+     */
     private static final int MESSAGES_PER_COMMAND = 16;
     private static final LogUniform DOWN_NANOS = new LogUniform(1e8, 1e10);
 
@@ -44,14 +48,14 @@ public final class AtCalls implements Strategy {
     private final FuzzSettings settings;
     private final Rng rng;
     private final Map<String, Integer> callsByText = new HashMap<>();
-    /** The calls that have had a fault, and may still be on their way. */
+    /** The calls that were hit by a fault and may still be in flight. */
     private final Set<Pending> disturbed = new HashSet<>();
     private double rate;
     private int commands;
     private int messagesLeft;
-    /** The call that was next at the last choice. */
+    /** The call that was next when the last choice was made. */
     private Pending previous;
-    /** The restart of the node that this strategy has crashed, or null. */
+    /** The restart of the node that this strategy crashed, or null. */
     private ExternalAction restart;
     private long restartNanos;
 
@@ -65,7 +69,7 @@ public final class AtCalls implements Strategy {
     }
 
     /**
-     * Returns the strategy of a round in simulated time, which is often the given one.
+     * Returns the strategy for a round in simulated time, often the given strategy unchanged.
      *
      * @param end the part of that strategy that ends its interventions
      */
@@ -81,7 +85,7 @@ public final class AtCalls implements Strategy {
             messagesLeft = MESSAGES_PER_COMMAND;
         }
         long dueNanos = world.time().nextNanos();
-        // The other strategy would choose the next event again, but not a command or a fault.
+        // Only the next event can be discarded: the other strategy will choose it again, unlike a command or a fault.
         if (!(other instanceof Pending next) || dueNanos == world.nowNanos() || end.isOver(world)) {
             return other;
         }

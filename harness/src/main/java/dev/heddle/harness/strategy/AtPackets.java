@@ -11,19 +11,25 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
 import java.util.List;
 
-/** Adds {@linkplain Impairment impairments} just before packets arrive, and at random times to open connections. */
+/**
+ * A strategy that adds {@linkplain Impairment impairments} just before packets arrive, and at random times to open
+ * connections.
+ */
 public final class AtPackets implements Strategy {
-    /** The shares of the rounds with ordinary impairments, and of the rounds with faults that get the others too. */
+    /**
+     * The fraction of rounds with ordinary impairments, and the fraction of rounds with faults that also get the other
+     * impairments.
+     */
     private static final double ORDINARY_SHARE = 0.4;
     private static final double FAULTS_SHARE = 0.7;
-    /** The time between two faults of open connections. */
+    /** The time between two faults on open connections. */
     private static final LogUniform GAP_NANOS = new LogUniform(2e9, 9e10);
 
     private final Strategy rest;
     private final WithEnd end;
     private final ImpairmentDraws draws;
     private final Rng rng;
-    /** The time of the next fault of open connections, since the system became ready. */
+    /** The time of the next fault on open connections, measured from when the system became ready. */
     private long immediateNanos;
 
     private AtPackets(Strategy rest, WithEnd end, List<Impairment> impairments, Rng rng) {
@@ -35,7 +41,7 @@ public final class AtPackets implements Strategy {
     }
 
     /**
-     * Returns the strategy of a round of processes, which often has the impairments that are not faults.
+     * Returns the strategy for a round in a process scenario, which often adds the impairments that are not faults.
      *
      * @param end the part of that strategy that ends its interventions
      */
@@ -43,7 +49,7 @@ public final class AtPackets implements Strategy {
         return sometimes(ORDINARY_SHARE, strategy, end, allowed(NetworkFault.ORDINARY, settings), rng);
     }
 
-    /** Like {@link #ordinary}, for the impairments of the faults that are switched on. */
+    /** Like {@link #ordinary}, for the impairments of the enabled faults. */
     public static Strategy faults(Strategy strategy, WithEnd end, FuzzSettings settings, Rng rng) {
         List<Impairment> tolerated = Faults.ALL.stream().filter(settings.faults()::contains)
                 .flatMap(kind -> kind.impairments().stream()).toList();
@@ -62,7 +68,7 @@ public final class AtPackets implements Strategy {
     public Action choose(World world) {
         Action other = rest.choose(world);
         long dueNanos = world.time().nextNanos();
-        // The other strategy would choose the next event again, but not a command or a fault.
+        // Only the next event can be discarded: the other strategy will choose it again, unlike a command or a fault.
         if (!(other instanceof Pending) || dueNanos == world.nowNanos() || end.isOver(world)
                 || !world.readiness().reached()) {
             return other;
@@ -79,7 +85,7 @@ public final class AtPackets implements Strategy {
         return world.time().between(Math.max(world.nowNanos(), immediate ? plannedNanos : 0), dueNanos, fault);
     }
 
-    /** Gives the connections between servers only their share. */
+    /** Limits connections between servers to the servers' fraction of faults. */
     private boolean isInTurn(NetworkFault fault, World world) {
         double share = world.options().serverFaults().share();
         boolean betweenServers = fault.nodes().stream().allMatch(name -> world.node(name).isBlackBox());

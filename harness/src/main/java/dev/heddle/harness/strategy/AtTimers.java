@@ -15,26 +15,27 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Holds back some commands and faults of another strategy until a timer of the application is about to fire.
+ * A strategy that holds back some of another strategy's commands and faults until an application timer is about to
+ * fire.
  *
- * <p>An idle timeout, a passivation or the end of a lease opens a window of microseconds after seconds of silence.
- * Interventions at independent times neither leave that silence nor hit that window.
+ * <p>An idle timeout, a passivation or a lease expiry opens a window of microseconds after seconds of inactivity.
+ * Independently timed interventions neither leave the system idle for that long nor hit the window.
  */
 public final class AtTimers implements Strategy {
 
-    /** The share of executions that aim at timers. */
+    /** The fraction of executions that target timers. */
     private static final double SHARE = 0.25;
-    /** Each such execution draws the share of its interventions that are held back from this range. */
+    /** The range from which each such execution draws the fraction of interventions to hold back. */
     private static final LogUniform HELD = new LogUniform(0.1, 0.8);
-    /** The shortest delay of a timer that is aimed at. Interventions hit shorter timers often enough by chance. */
+    /** The minimum delay of a targeted timer. Interventions hit shorter timers often enough by chance. */
     private static final long SHORTEST_DELAY_NANOS = 100_000_000;
-    /** The distance from the timer. Most interventions come before it, because a command has to travel. */
+    /** The offset from the timer. Most interventions come before it, because a command takes time to arrive. */
     private static final LogUniform DISTANCE_NANOS = new LogUniform(2e4, 2e7);
     private static final double BEFORE = 0.8;
-    /** The most interventions around one timer. Several cover more of its window for the same wait. */
+    /** The maximum number of interventions around one timer. A burst covers more of its window for the same wait. */
     private static final int MAX_BURST = 5;
     private static final int MAX_DRAWS = 200;
-    /** The number of timers that one intervention may wait for in vain, because they are cancelled. */
+    /** The maximum number of timers that one intervention waits for if they keep being cancelled. */
     private static final int MAX_ATTEMPTS = 6;
 
     private final Strategy strategy;
@@ -55,7 +56,7 @@ public final class AtTimers implements Strategy {
     }
 
     /**
-     * Returns the strategy of an execution in simulated time, which is often the given one.
+     * Returns the strategy for an execution in simulated time, often the given strategy unchanged.
      *
      * @param end the part of that strategy that ends its interventions
      */
@@ -95,7 +96,10 @@ public final class AtTimers implements Strategy {
                 && (external instanceof Command || !external.faultFree());
     }
 
-    /** Draws further interventions without pauses. A burst with a group, such as an outage, happens at one time. */
+    /**
+     * Draws further interventions back to back. A burst that contains a group, such as an outage, happens at a single
+     * instant.
+     */
     private void fillBurst(World world) {
         for (int draws = 0; end.atOnce() || draws < MAX_DRAWS && held.size() < releases.size(); draws++) {
             if (end.atOnce()) {

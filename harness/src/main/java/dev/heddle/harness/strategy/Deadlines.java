@@ -17,7 +17,7 @@ final class Deadlines {
     private final long overNanos;
     private final List<QueryRounds> rounds = new ArrayList<>();
 
-    /** The goals that have not held yet and are due before the recovery phase is over, the earliest first. */
+    /** The goals that have not held yet and are due before the recovery phase is over, earliest first. */
     private final List<Goal> open = new ArrayList<>();
 
     Deadlines(List<Goal> goals, long beginNanos, long overNanos) {
@@ -48,7 +48,7 @@ final class Deadlines {
         return open.isEmpty() ? overNanos : dueNanos(open.get(0));
     }
 
-    /** Returns the next query that is due before a time, or null. */
+    /** Returns the next query that is due before the given time, or null. */
     Command query(long nanos) {
         for (QueryRounds ofGoal : rounds) {
             Command query = ofGoal.before(nanos);
@@ -59,7 +59,7 @@ final class Deadlines {
         return null;
     }
 
-    /** Returns the violation of the first goal whose deadline is before a time, or null if there is none. */
+    /** Returns the violation of the first goal whose deadline is before the given time, or null if there is none. */
     Violation missedBefore(long nanos) {
         while (!open.isEmpty() && nextNanos() < nanos) {
             Goal goal = open.remove(0);

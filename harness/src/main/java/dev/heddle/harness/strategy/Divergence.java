@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The first event of a schedule that a strict replay could not follow.
  *
- * @param event the event's place in the schedule, from 1
+ * @param event the event's 1-based position in the schedule
  * @param expected the line of that event
  * @param hindrance the reason why it was not possible, as a clause, or null if unknown
  * @param pending the events that were possible instead, as lines; at most a thousand

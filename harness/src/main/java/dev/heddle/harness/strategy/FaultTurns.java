@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Draws the faults of a strategy so that servers get their {@linkplain ServerFaults#share share}.
+ * A helper that draws a strategy's faults so that servers get their {@linkplain ServerFaults#share share}.
  *
  * <p>For each move, a draw decides whether its next fault hits the servers or the application. That decision stands
- * until such a fault is possible. So the share does not grow with the number of servers, with the number of their
- * steps, or while the application is down.
+ * until such a fault is possible. The servers' fraction therefore does not grow with the number of servers, with the
+ * number of their steps, or while the application is down.
  */
 final class FaultTurns {
     private static final int DRAWS_PER_ACTION = 8;
@@ -48,7 +48,7 @@ final class FaultTurns {
         List<Action> actions = new ArrayList<>(move.atOnce(world, first, rng));
         actions.removeIf(other -> hitsClient(other, world));
         if (divided && (!hitsServers(first, world) || share(world) == 1)) {
-            // An outage of servers may include the application, but not the other way round.
+            // A server outage may include the application, but not the other way round.
             actions.removeIf(other -> hitsServers(other, world) != hitsServers(first, world));
         }
         actions.add(0, first);
@@ -68,16 +68,16 @@ final class FaultTurns {
             }
             other = action;
         }
-        // The application does not wait for the servers, because some faults never hit them.
+        // Fall back to the application instead of waiting, because some faults never hit servers.
         return servers && share(world) < 1 ? other : null;
     }
 
-    /** Returns true for a fault of servers in a world in which they get none. */
+    /** Returns true for a server fault in a world in which server faults are disabled. */
     static boolean isForbidden(Action action, World world) {
         return share(world) == 0 && hitsServers(action instanceof Intervention timed ? timed.action() : action, world);
     }
 
-    /** Returns true for a fault of a client's own machine, which says nothing about the application. */
+    /** Returns true for a fault on a client's own machine, which says nothing about the application. */
     private static boolean hitsClient(Action action, World world) {
         return action instanceof Event.External fault && fault.nodes().size() == 1
                 && world.node(fault.nodes().get(0)).isClient();

@@ -27,26 +27,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Injects two to four serious faults at the pace at which the target reacts to them, and leaves commands and minor
- * faults to another strategy.
+ * A fault plan that injects two to four serious faults at the pace at which the target reacts to them, and leaves
+ * commands and minor faults to another strategy.
  *
  * <p>Most failures of distributed systems need at most three events (Yuan et al., OSDI 2014). Often a fault must strike
- * while the system still deals with an earlier one. Faults at independent times rarely do that, and if they are
- * frequent, so few nodes keep running that the properties require nothing. Here, each fault or repair follows the one
- * before it after a very short gap or within the reaction time. Then the system has time to show the consequences.
+ * while the system is still dealing with an earlier one. Independently timed faults rarely do that, and if they are
+ * frequent, so few nodes keep running that the properties hold vacuously. Here, each fault or repair follows the one
+ * before it after a very short gap or within the reaction time. Then the consequences are given time to appear.
  */
 public final class FewFaults {
     /** The faults that this class injects. */
     private static final List<FaultKind> SERIOUS =
             List.of(Crash.KIND, Outage.KIND, Shutdown.KIND, PartitionFault.KIND, Faults.PAUSE);
 
-    /** The share of executions that have few faults, if the target has a reaction time. */
+    /** The fraction of executions that have few faults, if the target has a reaction time. */
     private static final double SHARE = 2.0 / 3;
     private static final int MIN_FAULTS = 2;
     private static final int MAX_FAULTS = 4;
     /** The probability of each further fault. */
     private static final double MORE = 0.45;
-    /** The share of gaps that are only a moment long. */
+    /** The fraction of gaps that are very short. */
     private static final double MOMENTS = 0.25;
     private static final LogUniform MOMENT_MILLIS = new LogUniform(10, 3000);
     /** The probability that a repair comes before the next fault. */
@@ -55,7 +55,10 @@ public final class FewFaults {
     private static final int AFTERMATH = 2;
     /** The time that the faults and their aftermath usually take, as a multiple of the reaction time. */
     private static final int USUAL_LENGTH = 3;
-    /** The most commands around one fault or repair, their distance from it, and the share that comes before it. */
+    /**
+     * The maximum number of commands around one fault or repair, their offset from it, and the fraction that precede
+     * it.
+     */
     private static final int MAX_COMMANDS = 6;
     private static final LogUniform COMMAND_MILLIS = new LogUniform(2, 5000);
     private static final double BEFORE = 0.7;
@@ -63,8 +66,8 @@ public final class FewFaults {
     /**
      * A planned fault, repair or command.
      *
-     * @param nanos its time, since the system became ready
-     * @param move the move that begins a fault or sends a command, or null for a repair
+     * @param nanos its time, measured from when the system became ready
+     * @param move the move that starts a fault or sends a command, or null for a repair
      */
     private record Entry(long nanos, Move move) {}
 
@@ -106,7 +109,7 @@ public final class FewFaults {
     }
 
     /**
-     * Surrounds each fault with commands. A system with rounds gets too few executions for commands and faults to
+     * Surrounds each fault with commands. A system with rounds runs too few executions for commands and faults to
      * coincide by chance.
      */
     private void addCommands() {
@@ -125,10 +128,10 @@ public final class FewFaults {
     }
 
     /**
-     * Draws the faults of an execution. Returns empty if the other strategy chooses all faults. That is always so if
-     * the limits have no time, or if the user has set the weight of a serious fault.
+     * Draws the faults of an execution. Returns empty if the other strategy chooses all faults. This is always the case
+     * if there is no time limit, or if the user has set the weight of a serious fault.
      *
-     * @param reaction the time in which the target reacts to a fault, or zero if it is unknown
+     * @param reaction the time that the target takes to react to a fault, or zero if it is unknown
      */
     public static Optional<FewFaults> draw(FuzzSettings settings, Duration reaction, Limits limits, Rng rng) {
         List<FaultKind> kinds = new ArrayList<>(SERIOUS.stream().filter(settings.faults()::contains).toList());
@@ -165,7 +168,7 @@ public final class FewFaults {
         };
     }
 
-    /** Returns the next fault or repair if its time has come, or else null. */
+    /** Returns the next fault or repair if it is due, otherwise null. */
     private Action due(World world) {
         long readyNanos = world.nowNanos() - world.readiness().elapsedNanos();
         long at = world.nowNanos();
@@ -193,7 +196,7 @@ public final class FewFaults {
                 .toList();
     }
 
-    /** Begins a fault. If a special form of it is not possible, such as a power loss, begins its plain form. */
+    /** Starts a fault. If a variant such as power loss is not possible, falls back to the basic form. */
     private List<ExternalAction> begin(Move planned, World world) {
         Move move = planned.count(world) > 0 ? planned : beginnings(Faults.ofMove(planned.name()).orElseThrow()).get(0);
         int count = move.count(world);
@@ -208,7 +211,7 @@ public final class FewFaults {
         return faults;
     }
 
-    /** Ends one of the open faults. If the repair also ends others, these begin again, like a link that flaps. */
+    /** Ends one of the active faults. If the repair also ends others, they start again, like a flapping link. */
     private List<ExternalAction> repair(World world) {
         List<ExternalAction> repairable = open.stream().filter(fault -> fault.repair().possible(world)
                 && (!(fault.repair() instanceof Recover) || settings.restarts())).toList();

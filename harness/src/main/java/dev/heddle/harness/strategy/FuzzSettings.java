@@ -12,11 +12,11 @@ import java.util.Set;
  * @param clients the number of clients that issue them
  * @param commands the maximum number of commands per execution; -1 lets each execution draw its own number
  * @param faults the kinds of fault that may happen
- * @param weights the user's weights by the name of the move; the others are drawn
+ * @param weights the user's weights by move name; the others are drawn
  */
 public record FuzzSettings(
         Workload workload, int clients, int commands, Set<FaultKind> faults, Map<String, Double> weights) {
-    /** The upper bound of a drawn number of commands. */
+    /** The upper bound on a randomly drawn number of commands. */
     static final int MAX_COMMANDS = 100;
     /** The name of the move that restarts a node. */
     static final String RECOVER = "recover";

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The random choice of the impairments of one execution.
+ * The random choice of impairments for one execution.
  *
  * <p>Each execution uses only some of the impairments (swarm testing; Groce et al., ISSTA 2012). Packets are grouped by
  * their link and their text, so that polls are hit no more often than the packets that a command causes.
@@ -56,7 +56,7 @@ final class ImpairmentDraws {
         return NetworkFault.at(packet, any(fitting), rng);
     }
 
-    /** Returns an {@linkplain Impairment#isImmediate immediate} fault of some open connections, or null. */
+    /** Returns an {@linkplain Impairment#isImmediate immediate} fault on some open connections, or null. */
     NetworkFault ofOpenConnections(World world) {
         List<NetworkFault> possible = new ArrayList<>();
         for (Impairment impairment : impairments.stream().filter(Impairment::isImmediate).toList()) {

@@ -11,8 +11,8 @@ import dev.heddle.harness.world.World;
 import java.time.Duration;
 
 /**
- * Assigns times to interventions, the commands and faults that another strategy chooses. Everything else happens when
- * it is due.
+ * A strategy that assigns times to interventions, the commands and faults that another strategy chooses. Everything
+ * else happens when it is due.
  *
  * <p>The gap between two interventions is a duration or a number of events, drawn log-uniformly. Time alone would
  * rarely hit the microseconds between two messages within a node. Some interventions happen shortly before the next
@@ -22,13 +22,13 @@ public final class InSimulatedTime implements Strategy {
     private static final double SHORTEST_NANOS = 1e4;
     /** Each execution draws its maximum gap between interventions from this range. */
     private static final LogUniform LONGEST_NANOS = new LogUniform(1e6, 1e10);
-    /** The share of executions in which all gaps are measured in events. */
+    /** The fraction of executions in which all gaps are measured in events. */
     private static final double BY_EVENTS_ONLY = 0.8;
-    /** The range of the largest number of events between two interventions. */
+    /** The range for the maximum number of events between two interventions. */
     private static final LogUniform MOST_EVENTS = new LogUniform(1, 5);
     /** The longest gap, as a multiple of the target's reaction time. */
     private static final double MAX_REACTIONS = 4;
-    /** The share of interventions that happen shortly before the next event. */
+    /** The fraction of interventions that happen shortly before the next event. */
     private static final double BEFORE_EVENT = 0.2;
     private static final LogUniform NANOS_BEFORE_EVENT = new LogUniform(SHORTEST_NANOS, 1e7);
 
@@ -38,7 +38,7 @@ public final class InSimulatedTime implements Strategy {
     private final LogUniform pauses;
     /** The numbers of events between two interventions in this execution. */
     private final LogUniform distances;
-    /** The share of gaps that are measured in events instead of time. */
+    /** The fraction of gaps that are measured in events instead of time. */
     private final double byEvents;
     /** The time before which no intervention happens. */
     private long earliestNanos = World.EPOCH_NANOS;
@@ -47,8 +47,8 @@ public final class InSimulatedTime implements Strategy {
 
     /**
      * @param rng not shared with the strategy, whose choices therefore do not depend on the times
-     * @param reaction the time in which the target reacts to a fault; the longest time between two faults is drawn from
-     *     a quarter to four times this. Zero for the general range.
+     * @param reaction the time that the target takes to react to a fault; the longest time between two faults is drawn
+     *     from 0.25 to 4 times this value. Zero selects the default range.
      */
     public InSimulatedTime(Strategy strategy, Rng rng, Duration reaction) {
         this.strategy = strategy;
@@ -87,7 +87,7 @@ public final class InSimulatedTime implements Strategy {
         return timed(action, next, due);
     }
 
-    /** Gives an action a time before the next event, and draws the distance to the following intervention. */
+    /** Schedules an action before the next event, and draws the gap to the following intervention. */
     private Action timed(Action action, Action next, long dueNanos) {
         double pauseShare = rng.nextDouble();
         boolean beforeEvent = next != null && rng.chance(BEFORE_EVENT);

@@ -13,13 +13,13 @@ import java.time.Duration;
  * @param rounds the number of {@linkplain WithRounds rounds} in simulated time
  */
 public record Limits(long deliveries, long nanos, int rounds) {
-    /** The default maximum number of deliveries, for targets without a limit of time. */
+    /** The default maximum number of deliveries, for targets without a time limit. */
     public static final int DEFAULT_DELIVERIES = 500;
 
     /** The limits of a target that sets none. */
     public static final Limits DEFAULT = ofDeliveries(DEFAULT_DELIVERIES);
 
-    /** The lowest limit of deliveries under a limit of time. It only ends executions in which time hardly passes. */
+    /** The minimum delivery limit if there is a time limit. It only ends executions in which time barely advances. */
     private static final long SAFETY_DELIVERIES = 200_000;
     private static final long SAFETY_DELIVERIES_PER_MILLISECOND = 2;
 
@@ -42,13 +42,13 @@ public record Limits(long deliveries, long nanos, int rounds) {
         return new Limits(deliveries, Long.MAX_VALUE);
     }
 
-    /** Returns a limit of simulated time, with a generous limit of deliveries. */
+    /** Returns a simulated time limit with a generous delivery limit. */
     public static Limits ofTime(Duration time) {
         return new Limits(
                 Math.max(SAFETY_DELIVERIES, SAFETY_DELIVERIES_PER_MILLISECOND * time.toMillis()), time.toNanos());
     }
 
-    /** Returns true if there is a limit of time. */
+    /** Returns true if there is a time limit. */
     public boolean timed() {
         return nanos != Long.MAX_VALUE;
     }

@@ -19,15 +19,15 @@ import java.util.Set;
  * fault left out: swarm testing (Groce et al., ISSTA 2012).
  */
 final class Mix {
-    /** The share of executions in which no fault happens at all. */
+    /** The fraction of executions in which no fault happens at all. */
     private static final double FAULT_FREE = 0.3;
-    /** The share of the other executions in which a kind of fault happens. */
+    /** The fraction of the other executions in which a kind of fault happens. */
     private static final double PRESENT = 0.6;
 
     /**
      * A move with its weight.
      *
-     * @param fault true for a move of a fault
+     * @param fault true for a fault move
      */
     record Weighted(Move move, double weight, boolean fault) {}
 

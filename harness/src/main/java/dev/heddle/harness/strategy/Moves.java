@@ -43,7 +43,7 @@ final class Moves {
             return world.mayExpire(timer) && rng.chance(EXPIRES_EARLY) ? new Arrival(timer) : timer;
         }
     };
-    /** Gives a mailbox, a task or a thread its turn. */
+    /** Runs a mailbox, a task or a thread. */
     static final Move TASK = new Move("task", 0.3, 3) {
         @Override
         public int count(World world) {
@@ -90,7 +90,7 @@ final class Moves {
                                         : move.count(world);
     }
 
-    /** Returns the names of all moves, those of faults last. */
+    /** Returns the names of all moves, fault moves last. */
     static List<String> names() {
         return Stream.of(ORDER.stream().map(Move::name), Stream.of(NEXT.name(), Hold.MOVE.name(), CommandMove.NAME),
                 NetworkFault.ORDINARY.stream().map(Impairment::id),

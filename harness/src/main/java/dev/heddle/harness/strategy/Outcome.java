@@ -4,7 +4,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Violation;
 
-/** The end of an execution. */
+/** The outcome of an execution. */
 public sealed interface Outcome {
     /** No invariant was violated. */
     record Passed() implements Outcome {}
@@ -30,7 +30,7 @@ public sealed interface Outcome {
     /** The scenario's own code threw an exception. */
     record Faulty(HookError error) implements Outcome {}
 
-    /** Returns true if both outcomes have the same type and, for violations, the same shape. */
+    /** Returns true if both outcomes have the same type and, for violations, the same failure signature. */
     default boolean sameAs(Outcome other) {
         if (this instanceof Violated mine && other instanceof Violated theirs) {
             return mine.violation().sameShape(theirs.violation());

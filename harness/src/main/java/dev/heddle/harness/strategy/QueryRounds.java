@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Sends the queries of a goal in the second half of its time. Earlier answers could come from a node whose state the
- * recovering system is about to discard. A query may be lost or get a stale answer, so there are several rounds.
+ * The sender of a goal's queries, which are sent in the second half of its allotted time. Earlier replies could come
+ * from a node whose state the recovering system is about to discard. A query may be lost or get a stale reply, so there
+ * are several rounds.
  */
 final class QueryRounds {
     private static final int ROUNDS = 4;
@@ -26,7 +27,7 @@ final class QueryRounds {
         this.endNanos = endNanos;
     }
 
-    /** Returns the next command that is due before a time, or null. */
+    /** Returns the next command that is due before the given time, or null. */
     Command before(long nanos) {
         for (; unsent.isEmpty() && round < ROUNDS && dueNanos() < nanos; round++) {
             for (Query query : open.get()) {

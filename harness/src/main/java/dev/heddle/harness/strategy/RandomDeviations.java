@@ -20,27 +20,27 @@ import java.util.Map;
 import java.util.function.IntSupplier;
 
 /**
- * Draws the {@link Deviations} of one execution of a test class.
+ * A chooser that draws the {@link Deviations} of one execution of a test class.
  *
  * <p>Each test gets its own mix, as in swarm testing (Groce et al., ISSTA 2012), of:
  *
  * <ul>
  * <li>stalls of single steps. A stall that begins during another is much shorter, so that one actor falls far behind
- *     all others, like the thread of the lowest priority in PCT (Burckhardt et al., ASPLOS 2010);
+ *     all others, like the lowest-priority thread in PCT (Burckhardt et al., ASPLOS 2010);
  * <li>steps that wait until a timer has fired;
  * <li>{@link SlowActors}, in place of the first two, whose waits would blur the priorities;
  * <li>timers that are late;
- * <li>preemptions, mostly at shared memory and after sends. An actor that is slow or has stalled has a low priority, so
- *     it tends to lose its turn to the receivers of its messages;
+ * <li>preemptions, mostly at shared-memory accesses and after sends. An actor that is slow or has stalled has a low
+ *     priority, so it tends to lose its turn to the receivers of its messages;
  * <li>a test thread that lets others run after each send.
  * </ul>
  *
- * <p>The waits are those of a busy machine. Their sum is limited, so that they do not use up a test's timeouts.
+ * <p>The waits are typical of a busy machine. Their sum is limited, so that they do not use up a test's timeouts.
  */
 public final class RandomDeviations implements Deviations.Chooser {
     private static final int NANOS_PER_MICRO = 1_000;
 
-    /** The shares of the tests that have slow actors, preemptions, and a thread that yields after its sends. */
+    /** The fractions of tests that have slow actors, preemptions, and a thread that yields after its sends. */
     private static final double WITH_SLOW_ACTORS = 0.35;
     private static final double WITH_PREEMPTIONS = 0.8;
     private static final double WITH_YIELDS = 0.75;
@@ -50,24 +50,29 @@ public final class RandomDeviations implements Deviations.Chooser {
     private static final LogUniform AFTER_TIMER = new LogUniform(0.02, 0.6);
     private static final LogUniform PREEMPTION = new LogUniform(0.2, 0.7);
 
-    /** Each test draws its longest stall from this range. Short stalls let a long test have many. */
+    /**
+     * Each test draws its longest stall from this range. If the stalls are short, a long test can have many of them.
+     */
     private static final LogUniform STALL_MICROS = new LogUniform(500, SimulatedTime.STALL_NANOS / NANOS_PER_MICRO);
     private static final LogUniform PREEMPTION_MICROS = new LogUniform(20, 500);
     private static final LogUniform MICROS_AFTER_TIMER = new LogUniform(1, 100);
 
-    /** The length of a stall within another, as a share of the rest of the other. */
+    /** The length of a nested stall, as a fraction of the time remaining in the outer stall. */
     private static final LogUniform NESTED_SHARE = new LogUniform(0.02, 0.2);
 
-    /** The factors by which stalls and preemptions are rarer in the library's own code, and at unshared memory. */
+    /**
+     * The factors by which stalls and preemptions are rarer in the library's own code, and at accesses to unshared
+     * memory.
+     */
     private static final double LIBRARY_FACTOR = 0.25;
     private static final double UNSHARED_FACTOR = 0.15;
 
-    /** The factor for a step of the library that the application has caused, such as a write to a journal. */
+    /** The factor for a library step caused by the application, such as a journal write. */
     private static final double EFFECT_FACTOR = 0.6;
 
     /**
-     * The factor by which each stall lowers the probability of another stall of its actor. It also applies to the
-     * preemptions at one place.
+     * The factor by which each stall lowers the probability that its actor stalls again. It also applies to preemptions
+     * at the same source location.
      */
     private static final double DECAY = 0.7;
 
@@ -77,15 +82,18 @@ public final class RandomDeviations implements Deviations.Chooser {
      */
     private static final int MAX_YIELDS = 500;
 
-    /** The sum of waits above which further waits become rare. */
+    /** The total wait time above which further waits become rare. */
     private static final double TOLERATED_NANOS = 40e6;
 
-    /** The lateness of shorter timers counts towards that sum, because a spinning thread has thousands of them. */
+    /**
+     * The lateness of shorter timers counts towards the total wait time, because a spinning thread has thousands of
+     * them.
+     */
     private static final long SHORT_TIMER_NANOS = 1_000_000;
-    /** The share of the time without waits that is subtracted from that sum. */
+    /** The fraction of the time spent not waiting that is subtracted from the total wait time. */
     private static final double RECOVERY = 0.1;
 
-    /** The reasons for which running code stops. They decide how long it waits. */
+    /** The reasons why running code stops. They determine how long it waits. */
     private enum Stop {
         TEST_YIELDS, SLOW_ACTOR_YIELDS, PREEMPTED
     }
@@ -94,7 +102,9 @@ public final class RandomDeviations implements Deviations.Chooser {
     private final long seed;
     private final IntSupplier test;
 
-    /** The factors for the actors that have stalled, and the places at which code was preempted, in this test. */
+    /**
+     * The decay factors for the actors that have stalled, and the locations at which code was preempted, in this test.
+     */
     private final Map<String, Double> decays = new HashMap<>();
 
     /** The serial numbers of the application's steps and of their effects. */
@@ -188,7 +198,7 @@ public final class RandomDeviations implements Deviations.Chooser {
         return 0;
     }
 
-    /** @param background true for a step that has nothing to do with the test, whose stall must not shorten others */
+    /** @param background true for a step unrelated to the test, whose stall must not shorten others */
     private double stallMicros(boolean background) {
         double rest = (double) (stallEndNanos - world.nowNanos()) / NANOS_PER_MICRO;
         if (rest > longestMicros / 10) {
@@ -199,7 +209,7 @@ public final class RandomDeviations implements Deviations.Chooser {
         return micros;
     }
 
-    /** Returns true with a probability that falls each time that it has returned true for the same key. */
+    /** Returns true with a probability that decreases each time this method returns true for the same key. */
     private boolean strikes(String key, double probability) {
         boolean strikes = rng.chance(probability) && rng.chance(decays.getOrDefault(key, 1.0));
         if (strikes) {
@@ -213,7 +223,7 @@ public final class RandomDeviations implements Deviations.Chooser {
         return first == null ? Long.MAX_VALUE : Math.max(0, SimulatedTime.dueNanos(first) - world.nowNanos());
     }
 
-    /** Decides if a wait happens, and adds it to the sum. Waits that overlap count once. */
+    /** Decides whether a wait happens, and adds it to the total. Overlapping waits count once. */
     private boolean isTolerated(int micros) {
         long now = world.nowNanos();
         if (now > waitsUntilNanos) {

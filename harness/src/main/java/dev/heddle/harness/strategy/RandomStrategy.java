@@ -14,8 +14,8 @@ import java.util.Deque;
 import java.util.stream.Stream;
 
 /**
- * Chooses actions at random: starts every node, then draws a {@link Move} by its weight. A {@link DeliveryPolicy}
- * chooses the message; actions of other kinds are drawn uniformly.
+ * A strategy that chooses actions at random: it starts every node, then draws a {@link Move} by its weight. A {@link
+ * DeliveryPolicy} chooses the message; actions of other kinds are drawn uniformly.
  */
 final class RandomStrategy implements Strategy {
     private final Rng rng;

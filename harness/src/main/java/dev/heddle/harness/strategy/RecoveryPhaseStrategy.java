@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Delegates to another strategy until that strategy chooses {@code settle}, and then runs the recovery phase.
+ * A wrapper that delegates to another strategy until that strategy chooses {@code settle}, and then runs the recovery
+ * phase.
  *
- * <p>In a recovery phase every node is up, and messages are delivered in the order in which they were sent. The timer that is
- * due first fires only if no message is pending, as if messages took no time. If nothing is pending, a
- * {@linkplain Workload#probe probe} is sent to each node in turn. The recovery phase is over as soon as nothing is pending or
- * awaited, when its time is used up, or when an invariant misses its own {@linkplain Deadlines deadline}.
+ * <p>In a recovery phase every node is up, and messages are delivered in the order in which they were sent. The timer
+ * that is due first fires only if no message is pending, as if messages took no time. If nothing is pending, a
+ * {@linkplain Workload#probe probe} is sent to each node in turn. The recovery phase is over as soon as nothing is
+ * pending or awaited, when its time is used up, or when an invariant misses its own {@linkplain Deadlines deadline}.
  */
 public final class RecoveryPhaseStrategy implements Strategy {
     /** The maximum number of deliveries in a recovery phase. If it is reached, liveness is not checked. */
@@ -100,7 +101,7 @@ public final class RecoveryPhaseStrategy implements Strategy {
     private Action start(World world) {
         while (started < world.size()) {
             Node node = world.nodes().get(started);
-            // Without a fault, an actor that has stopped did so by its own decision, and nothing would restart it.
+            // Without a fault, an actor that has stopped did so deliberately, and nothing would restart it.
             if (world.terminated(node) && !world.faultFree()) {
                 return new Crash(node.name());
             }
@@ -149,7 +150,7 @@ public final class RecoveryPhaseStrategy implements Strategy {
         return due;
     }
 
-    /** Sets the number of probes before the next timer. A round covers all nodes, since only one of them may answer. */
+    /** Sets the number of probes before the next timer. A round covers all nodes, since only one of them may reply. */
     private void planProbes(World world, long dueNanos) {
         if (probes < probed.size() + EAGER_PROBES) {
             probesLeft = 1;

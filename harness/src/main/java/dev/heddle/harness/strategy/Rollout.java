@@ -13,23 +13,23 @@ import dev.heddle.harness.world.World;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Upgrades the nodes one after another in a random order, and leaves commands and other faults to another strategy.
- * Like an orchestrator, it goes on only when all running nodes serve again. Some rollouts turn back, midway or after
- * the last node.
+ * A strategy that upgrades the nodes one at a time in random order, and leaves commands and other faults to another
+ * strategy. Like an orchestrator, it proceeds only when all running nodes are serving again. Some rollouts are rolled
+ * back, midway or after the last node.
  */
 public final class Rollout implements Strategy {
-    /** The shortest time for which all nodes serve between two steps. A pass names this limit. */
+    /** The minimum time for which all nodes are serving between two steps. A passing search reports this limit. */
     public static final int MIN_GAP_SECONDS = 20;
 
-    /** The share of executions with a rollout. Some properties are checked only in executions without faults. */
+    /** The fraction of executions with a rollout. Some properties are checked only in executions without faults. */
     private static final double SHARE = 0.8;
-    /** The share of rollouts that turn back. */
+    /** The fraction of rollouts that are rolled back. */
     private static final double TURNS_BACK = 0.3;
     /** The time for which the old version serves before the first node is replaced. */
     private static final LogUniform FIRST_MILLIS = new LogUniform(2_000, 30_000);
     /**
-     * The time for which all nodes serve before the next node is replaced. With a shorter time, every cluster with a
-     * singleton would meet a known defect of Akka (docs/bugs-found.md), which the fault {@code shutdown} finds.
+     * The time for which all nodes are serving before the next node is replaced. With a shorter time, every cluster
+     * with a singleton would hit a known Akka defect (docs/bugs-found.md), which the {@code shutdown} fault finds.
      */
     private static final LogUniform GAP_MILLIS = new LogUniform(MIN_GAP_SECONDS * 1_000, 30_000);
     private static final long UNPLANNED = Long.MAX_VALUE;
@@ -55,7 +55,7 @@ public final class Rollout implements Strategy {
         turnsBack = rng.chance(TURNS_BACK) && mayRollBack;
     }
 
-    /** Draws whether an execution has a rollout. Draws nothing unless upgrades are possible and switched on. */
+    /** Randomly decides whether an execution has a rollout. Draws nothing unless upgrades are possible and enabled. */
     public static boolean happens(World world, FuzzSettings settings, Rng rng) {
         return settings.faults().contains(Upgrade.KIND) && settings.allows(Upgrade.FORWARD.name())
                 && world.nodes().stream().anyMatch(node -> node.deployed() != AppVersion.ONLY) && rng.chance(SHARE);
@@ -75,13 +75,14 @@ public final class Rollout implements Strategy {
         }
         long at = Math.max(now, dueNanos);
         boolean due = at < world.time().nextNanos() && at - now < end.nanos() - world.readiness().elapsedNanos();
-        // The other strategy would choose the next event or the end again, but not a command or a fault.
+        // Only the next event or the end can be discarded: the other strategy will choose those again, unlike a command
+        // or a fault.
         if (!due || other instanceof Intervention timed && !(timed.action() instanceof Settle)) {
             return other;
         }
         dueNanos = UNPLANNED;
         if (move.count(world) == 0 && mayRollBack) {
-            // An earlier round has upgraded all nodes.
+            // An earlier round already upgraded all nodes.
             move = Upgrade.BACK;
         }
         return allServe(world) && move.count(world) > 0 ? new Intervention(at - World.EPOCH_NANOS, step(world)) : other;

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Follows the events of a schedule. A strict replay stops at the first event that is not possible; a lenient replay
- * skips it.
+ * A strategy that follows the events of a schedule. A strict replay stops at the first event that is not possible; a
+ * lenient replay skips it.
  *
  * <p>In simulated time, a schedule lists only interventions. The replay starts all nodes, and everything else follows
  * from the seed.

@@ -10,11 +10,11 @@ import java.util.Map;
  * magnitude, and so act like the priorities of PCT (Burckhardt et al., ASPLOS 2010).
  */
 final class SlowActors {
-    /** Each test draws the share of its slow actors from this range. */
+    /** Each test draws the fraction of actors that are slow from this range. */
     private static final LogUniform SHARE = new LogUniform(0.15, 0.5);
     private static final LogUniform TYPICAL_MICROS = new LogUniform(50, 6_000);
 
-    /** The number of an actor's waits after which they are half as long, so that a busy actor leaves time to others. */
+    /** The number of waits after which an actor's waits are halved, so that a busy actor leaves time for others. */
     private static final double WAITS_UNTIL_HALVED = 3;
 
     private final Rng rng;

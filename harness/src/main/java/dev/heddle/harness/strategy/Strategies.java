@@ -12,7 +12,7 @@ public final class Strategies {
 
     private Strategies() {}
 
-    /** Returns every strategy, the default one first. */
+    /** Returns every strategy, the default first. */
     public static List<StrategyFactory> all() {
         return ALL;
     }

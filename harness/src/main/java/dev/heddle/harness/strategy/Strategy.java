@@ -3,7 +3,7 @@ package dev.heddle.harness.strategy;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.world.World;
 
-/** Decides, step by step, what happens next in one execution. */
+/** A policy that decides, step by step, what happens next in one execution. */
 public interface Strategy {
     /** Returns one of the actions that are possible now, or null to end the execution. */
     Action choose(World world);
@@ -13,7 +13,7 @@ public interface Strategy {
         return false;
     }
 
-    /** Returns true if the strategy has reached its limit of simulated time, so that its next choice must not wait. */
+    /** Returns true if the strategy has reached its simulated time limit, so that its next choice must not wait. */
     default boolean outOfTime(World world) {
         return false;
     }

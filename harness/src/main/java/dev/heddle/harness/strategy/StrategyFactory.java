@@ -4,11 +4,11 @@ import dev.heddle.harness.random.Rng;
 import java.util.function.BiFunction;
 
 /**
- * Creates the strategy of each execution.
+ * A factory for each execution's strategy.
  *
  * @param id the name on the command line
- * @param summary a description in one line, for {@code heddle list}
- * @param creation returns the strategy of one execution, which draws all its choices from the generator
+ * @param summary a one-line description, for {@code heddle list}
+ * @param creation returns the strategy for one execution, which draws all its choices from the generator
  */
 public record StrategyFactory(String id, String summary, BiFunction<FuzzSettings, Rng, Strategy> creation) {
     public Strategy create(FuzzSettings settings, Rng rng) {

@@ -7,18 +7,18 @@ import dev.heddle.harness.world.World;
 import java.time.Duration;
 
 /**
- * Lets the system run without commands and faults until it is {@linkplain Readiness ready}, and then delegates to
- * another strategy.
+ * A strategy that lets the system run without commands and faults until it is {@linkplain Readiness ready}, and then
+ * delegates to another strategy.
  *
  * <p>Many systems need some time before they serve clients, and do not signal when they are ready. So some executions
- * with a limit of time wait for a random part of that time. Otherwise, an execution that has only a few commands would
+ * with a time limit wait for a random fraction of that time. Otherwise, an execution that has only a few commands would
  * send all of them in its first seconds.
  */
 public final class WarmUp implements Strategy {
     /** The limits within which a system must become ready. */
     private static final Limits UNTIL_READY = Limits.ofTime(Duration.ofMinutes(10));
 
-    /** The share of executions that wait for a random time. */
+    /** The fraction of executions that wait for a random time. */
     private static final double WAITING_SHARE = 1.0 / 3;
 
     private final Strategy after;
@@ -50,7 +50,7 @@ public final class WarmUp implements Strategy {
         return hopeless ? null : next(world);
     }
 
-    /** Returns the next action by the rule of the recovery phase, or null if nothing is pending. */
+    /** Returns the next action according to the recovery phase's rule, or null if nothing is pending. */
     private static Action next(World world) {
         Action oldest = world.model().oldest();
         return oldest != null ? oldest : world.model().dueFirst();

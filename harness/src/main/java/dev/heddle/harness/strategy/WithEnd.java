@@ -6,8 +6,8 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
 
 /**
- * Delegates to another strategy until that strategy ends or a limit is reached. Then it ends the execution, or begins
- * the recovery phase.
+ * A wrapper that delegates to another strategy until that strategy ends or a limit is reached. Then it ends the
+ * execution, or begins the recovery phase.
  */
 public final class WithEnd implements Strategy {
     private final Strategy before;
@@ -41,7 +41,10 @@ public final class WithEnd implements Strategy {
         return new WithEnd(strategy, deliveries, nanos, new Settle(settleMillis));
     }
 
-    /** Returns a copy whose recovery phase, if it has one, begins at the given time, unless the limits demand it sooner. */
+    /**
+     * Returns a copy whose recovery phase, if it has one, begins at the given time, unless the limits require an
+     * earlier start.
+     */
     public WithEnd settlingAt(long otherNanos, Limits limits) {
         return settle == null
                 ? this
@@ -55,7 +58,8 @@ public final class WithEnd implements Strategy {
 
     @Override
     public Action choose(World world) {
-        // A schedule in simulated time does not list boots, so its replay could not settle between two of them.
+        // A schedule in simulated time does not list boots, so its replay could not start the recovery phase between
+        // two of them.
         boolean booting = world.simulated() && world.deliveries() < world.size();
         Action chosen = isOver(world) && !booting ? null : before.choose(world);
         return chosen == null ? settle : chosen;

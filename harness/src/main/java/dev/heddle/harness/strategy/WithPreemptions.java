@@ -4,7 +4,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
 
-/** Delegates to another strategy, and lets the world preempt running code at random places. */
+/** A wrapper that delegates to another strategy, and lets the world preempt running code at random locations. */
 public final class WithPreemptions implements Strategy {
     private final Strategy strategy;
     /** Null after the first choice. */

@@ -14,10 +14,11 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Runs several rounds of commands and faults in one execution in simulated time, so that a costly start is used well.
+ * A strategy that runs several rounds of commands and faults in one execution in simulated time, to amortize an
+ * expensive startup.
  *
  * <p>Each round has its own strategy, which ends with a recovery phase. The next round begins when the properties hold,
- * but not before a time to recover has passed, because the properties can hold while the system is still recovering.
+ * but not before the recovery time has passed, because the properties can hold while the system is still recovering.
  */
 public final class WithRounds implements Strategy {
     /** The time for the last probes and queries of a recovery phase to arrive. */
@@ -31,12 +32,12 @@ public final class WithRounds implements Strategy {
     private Strategy current;
     private long recoveredNanos;
     private long nextRoundNanos;
-    /** The limit of deliveries while the next round is awaited, or 0 at other times. */
+    /** The delivery limit while waiting for the next round, or 0 at other times. */
     private long lastDelivery;
 
     /**
      * @param recovery the shortest time without faults between two rounds
-     * @param strategies creates the strategy of a round from its number, which begins at 0, and its settings
+     * @param strategies creates a round's strategy from its 0-based number and its settings
      */
     public WithRounds(Limits limits, Duration recovery, FuzzSettings settings,
             BiFunction<Integer, FuzzSettings, Strategy> strategies) {
@@ -50,7 +51,7 @@ public final class WithRounds implements Strategy {
     }
 
     /**
-     * Creates the strategy of the current round. Only the last round severs links, because no later round could check
+     * Creates the strategy for the current round. Only the last round severs links, because no later round could check
      * liveness.
      */
     private Strategy newStrategy() {

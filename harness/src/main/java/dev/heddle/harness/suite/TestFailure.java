@@ -18,16 +18,16 @@ import java.util.stream.Stream;
  * The exception of a failed test, as text.
  *
  * @param type the simple name of the exception's class
- * @param message the exception's message in one line, or an empty string
+ * @param message the exception's message on one line, or an empty string
  * @param place the innermost line of the user's code, or an empty string
- * @param stack the top of the stack trace, without the frames of Heddle
- * @param causes the exception's causes, one in each line with its place
+ * @param stack the top of the stack trace, without Heddle's frames
+ * @param causes the exception's causes, one per line, each with its source location
  */
 public record TestFailure(String type, String message, String place, List<String> stack, List<String> causes) {
     /** The id of the invariant that a failed test violates. */
     public static final String INVARIANT = "test-passes";
 
-    /** The type of the failure of a test that has exceeded a limit. */
+    /** The failure type for a test that exceeded a limit. */
     private static final String LIVELOCK = "livelock";
 
     private static final int MAX_MESSAGE = 300;
@@ -42,7 +42,7 @@ public record TestFailure(String type, String message, String place, List<String
     /**
      * Describes an exception.
      *
-     * @param thrown null if the framework has reported no exception
+     * @param thrown null if the framework reported no exception
      * @param places returns the innermost line of the user's code in a stack, or an empty string
      */
     public static TestFailure of(Throwable thrown, Function<StackTraceElement[], String> places) {
@@ -61,14 +61,14 @@ public record TestFailure(String type, String message, String place, List<String
                         + text(cause.getClass().getSimpleName(), message(cause)) + at(placeOf.apply(cause))).toList());
     }
 
-    /** Describes a test that has exceeded a limit, as a livelock does. */
+    /** Describes a test that exceeded a limit, as a livelock does. */
     static TestFailure ofExcess(UncontrolledBehavior excess, Function<StackTraceElement[], String> places) {
         return new TestFailure(LIVELOCK, excess.what(), places.apply(excess.culprit().getStackTrace()),
                 frames(excess.culprit()), List.of());
     }
 
     private static List<String> frames(Throwable thrown) {
-        // A framework calls a test by reflection, whose frames differ between JDKs and between executions.
+        // A framework calls a test reflectively, and reflection frames differ between JDKs and between executions.
         return Stream.of(thrown.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName()
                         .matches("jdk\\.internal\\.reflect\\..*|java\\.lang\\.invoke\\..*"))
@@ -80,7 +80,7 @@ public record TestFailure(String type, String message, String place, List<String
                 .toList();
     }
 
-    /** Returns a message in one line. Cuts the middle out of a long one, because values are often at its end. */
+    /** Returns the message on one line. Cuts the middle out of a long one, because values are often at the end. */
     private static String message(Throwable thrown) {
         String message = Secrets.mask(StableText.of(Objects.toString(thrown.getMessage(), "")))
                 .strip().replaceAll("\\s+", " ");
@@ -107,7 +107,7 @@ public record TestFailure(String type, String message, String place, List<String
         return Stream.of(List.of(text(type, message)), stack, causes).flatMap(List::stream).toList();
     }
 
-    /** Returns the failure as a violation. Failures of the same type at the same line have the same shape. */
+    /** Returns the failure as a violation. Failures of the same type at the same line have the same signature. */
     public Violation violation() {
         return new Violation(INVARIANT, List.of(), place.isEmpty() ? type : type + "@" + place,
                 text(type, message) + at(isRace() ? "" : place)
@@ -115,7 +115,7 @@ public record TestFailure(String type, String message, String place, List<String
                 .with(isRace() ? Evidence.NONE : evidence());
     }
 
-    /** Returns the messages of the exceptions. The strings that an assertion quotes are the subjects. */
+    /** Returns the exception messages. The strings that an assertion quotes are the subjects. */
     private Evidence evidence() {
         List<String> messages = Stream.concat(Stream.of(message), causes.stream()).toList();
         return new Evidence(messages, messages.stream().flatMap(text -> QUOTED.matcher(text).results())
@@ -127,7 +127,7 @@ public record TestFailure(String type, String message, String place, List<String
         return place.equals(frame.getFileName() + ":" + frame.getLineNumber());
     }
 
-    /** Returns true if the test has passed its own assertions, but had a data race. */
+    /** Returns true if the test passed its own assertions, but had a data race. */
     public boolean isRace() {
         return type.equals(DataRace.INVARIANT);
     }

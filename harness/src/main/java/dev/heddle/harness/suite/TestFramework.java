@@ -2,12 +2,14 @@ package dev.heddle.harness.suite;
 
 /** A framework such as JUnit, which finds and runs tests. */
 public interface TestFramework {
-    /** Returns true if a class has tests of this framework. Does not initialize the class. */
+    /** Returns true if a class contains tests for this framework. Does not initialize the class. */
     boolean hasTests(Class<?> type);
 
     /** Reports the tests of a class as planned, if {@link #run} would not. Does not run them. */
     default void list(Class<?> type, TestProgress progress) {}
 
-    /** Runs the selected tests of a class with their fixtures, one after the other, and returns at their end. */
+    /**
+     * Runs the selected tests of a class with their fixtures, one after the other, and returns when they have finished.
+     */
     void run(Class<?> type, TestSelection selection, TestProgress progress);
 }

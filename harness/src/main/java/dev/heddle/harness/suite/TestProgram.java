@@ -10,15 +10,15 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Tests as the program of a simulated JVM. It serves one execution at a time. */
+/** A program that runs tests in a simulated JVM. It handles one execution at a time. */
 public final class TestProgram {
     /** The name of the only node, and of the thread that runs the tests. */
     public static final String NODE = "test";
 
-    /** The number of steps after which a test counts as a livelock. They take some seconds. */
+    /** The number of steps after which a test counts as a livelock. This many steps take a few seconds. */
     public static final long MAX_STEPS = 5_000_000;
 
-    /** The ends of the directories and jars in which builds keep their tests. */
+    /** The path suffixes of the directories and jars in which builds keep their tests. */
     private static final Pattern OF_TESTS =
             Pattern.compile("(/(test|it)-classes|/test(Fixtures)?|/\\w+Test|-(tests?|test-fixtures)\\.jar!)/$");
 
@@ -36,16 +36,18 @@ public final class TestProgram {
         this.application = application;
     }
 
-    /** Returns true for the thread that runs the tests, and for the threads in which JUnit runs one with a timeout. */
+    /**
+     * Returns true for the thread that runs the tests, and for the threads in which JUnit runs a test with a timeout.
+     */
     public static boolean isTestThread(String owner) {
         return owner.equals(NODE) || owner.startsWith(NODE + "/Time-limited_test")
                 || owner.startsWith(NODE + "/junit-timeout-thread");
     }
 
     /**
-     * Returns the factor by which the limits of a test are longer in an execution. Only the default schedule, whose seed is
-     * 0, has the plain limits. Otherwise a test that nearly reaches a limit in the default schedule would exceed it in other
-     * orders, and appear to be flaky.
+     * Returns the factor by which a test's limits are extended in an execution. Only the default schedule, whose seed
+     * is 0, uses the unscaled limits. Otherwise a test that nearly reaches a limit in the default schedule would exceed
+     * it in other schedules, and appear to be flaky.
      */
     public static int patience(long seed) {
         return seed == 0 ? 1 : 3;
@@ -84,7 +86,7 @@ public final class TestProgram {
     }
 
     /**
-     * Returns true if one side of a race is in the code of the tests. That includes a test which calls into an actor's
+     * Returns true if one side of a race is in test code. That includes a test which calls into an actor's
      * objects, as white-box tests do.
      */
     public boolean takesPartIn(DataRace race) {

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * because a watchdog may end an execution that is still running.
  */
 public final class TestProgress {
-    /** The name under which a failure of the whole class is reported, such as one of its set-up. */
+    /** The name under which a failure of the whole class is reported, such as a set-up failure. */
     public static final String FIXTURE = "(fixture)";
 
     private final LongSupplier step;
@@ -34,19 +34,19 @@ public final class TestProgress {
     private String running;
     private volatile int count;
     private UncontrolledBehavior uncontrolled;
-    /** The place at which the running test hangs or has tried to end the JVM, or null. */
+    /** The location at which the running test hung or tried to exit the JVM, or null. */
     private Throwable fatal;
     private Throwable race;
     private final Set<Remark> remarks = new HashSet<>();
     private Clause deadlock;
 
-    /** The last call that was refused with an ordinary exception, and true if the running test has made it. */
+    /** The last call that was blocked with an ordinary exception, and whether the running test made it. */
     private UncontrolledBehavior denial;
     private boolean deniedNow;
 
     private boolean complete;
 
-    /** True once the results are final. A thread that was given up as hanging may still report some. */
+    /** True once the results are final. A thread that was abandoned as hung may still report results. */
     private boolean over;
 
     /** @param step returns the number of the current step */
@@ -62,12 +62,12 @@ public final class TestProgress {
         planned.add(test);
     }
 
-    /** Reports the beginning of a test. Not every framework does so. */
+    /** Reports the start of a test. Not every framework does so. */
     public synchronized void started(String test) {
         running = test;
     }
 
-    /** @param thrown the reason of a failure or a skip, or null */
+    /** @param thrown the reason for a failure or a skip, or null */
     public synchronized void finished(String test, TestResult.Status status, Throwable thrown) {
         if (over) {
             return;
@@ -78,7 +78,7 @@ public final class TestProgress {
         if (deadlock != null) {
             deadlocks.put(test, deadlock);
         }
-        // A test may skip itself because a refused call has failed.
+        // A test may skip itself because a blocked call failed.
         if (denial != null && (status != TestResult.Status.PASSED || fatal != null)
                 && (deniedNow || thrown != null && UncontrolledBehavior.isRefusal(thrown))) {
             refused(denial);
@@ -98,7 +98,7 @@ public final class TestProgress {
         count++;
     }
 
-    /** Returns the framework's result, unless the simulation has seen a refusal, a hang, an exit or a race. */
+    /** Returns the framework's result, unless the simulation detected a blocked call, a hang, an exit or a race. */
     private TestResult revised(TestResult.Status status, Throwable thrown) {
         if (uncontrolled != null) {
             return new TestResult(uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.REJECTED,
@@ -113,17 +113,17 @@ public final class TestProgress {
 
     // ---- called by the simulation ----
 
-    /** Reports a message, a task or a timer for anyone but the thread of the tests. */
+    /** Reports a message, a task or a timer for any receiver other than the test thread. */
     public void createdWork() {
         lastWorkStep = step.getAsLong();
     }
 
-    /** Rejects the test that finishes next, or fails it if the behavior exceeds a limit. */
+    /** Marks the next test to finish as unsupported, or fails it if the behavior exceeds a limit. */
     public synchronized void refused(UncontrolledBehavior behavior) {
         uncontrolled = uncontrolled == null ? behavior : uncontrolled;
     }
 
-    /** Rejects the test that finishes next unless it passes, because it may have needed the refused call. */
+    /** Marks the next test to finish as unsupported unless it passes, because it may have needed the blocked call. */
     public synchronized void denied(UncontrolledBehavior behavior) {
         denial = behavior;
         deniedNow = true;
@@ -134,12 +134,12 @@ public final class TestProgress {
         fatal = where;
     }
 
-    /** Fails the test that finishes next, because it would have ended the JVM of its build. */
+    /** Fails the test that finishes next, because it would have terminated the build's JVM. */
     public synchronized void exits(Throwable where) {
         fatal = fatal == null ? where : fatal;
     }
 
-    /** Fails the test that finishes next, unless it has a failure of its own. */
+    /** Fails the test that finishes next, unless it fails for another reason. */
     public synchronized void raced(DataRace found) {
         if (race == null) {
             race = new DataRace.DataRaceError(found);
@@ -155,7 +155,7 @@ public final class TestProgress {
         deadlock = deadlock == null ? description : deadlock;
     }
 
-    /** Ends an execution that cannot go on. Blames the running test, unless an earlier one may be the cause. */
+    /** Ends an execution that cannot continue. Blames the running test, unless an earlier one may be the cause. */
     public synchronized void abandoned(UncontrolledBehavior behavior) {
         if (results.values().stream().allMatch(result -> result.uncontrolled() == null)) {
             refused(behavior);
@@ -164,7 +164,7 @@ public final class TestProgress {
     }
 
     /**
-     * Reports the end of the execution. A rejection or hang that is left belongs to the running test.
+     * Reports the end of the execution. Any outstanding unsupported behavior or hang is attributed to the running test.
      *
      * @param returned true if the framework has run all tests
      */
@@ -193,22 +193,22 @@ public final class TestProgress {
         return List.copyOf(planned);
     }
 
-    /** Returns the results by the names of their tests, in the order in which the tests ran. */
+    /** Returns the results by test name, in the order in which the tests ran. */
     public synchronized Map<String, TestResult> results() {
         return new LinkedHashMap<>(results);
     }
 
-    /** Returns true if anything ran beside the thread of the tests, during a test or a fixture. */
+    /** Returns true if anything ran concurrently with the test thread during a test or a fixture. */
     public boolean isConcurrent() {
         return lastWorkStep >= 0;
     }
 
-    /** Returns the tests during which, or during whose set-up, anything could run beside the thread of the tests. */
+    /** Returns the tests during which, or during whose set-up, anything could run concurrently with the test thread. */
     public synchronized Set<String> concurrentTests() {
         return Set.copyOf(concurrent);
     }
 
-    /** Returns the last call of a test that was {@linkplain #denied denied}, or null. */
+    /** Returns a test's last {@linkplain #denied blocked} call, or null. */
     public synchronized UncontrolledBehavior denial(String test) {
         return denials.get(test);
     }

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Some tests of one class.
+ * A selection of tests from one class.
  *
- * <p>A test has the name of its method, or its text in frameworks such as ScalaTest. The name of a test in a nested
- * class begins with that class, and the name of one invocation ends with its number: {@code WhenEmpty.pops[2]}.
+ * <p>A test is named after its method, or its description in frameworks such as ScalaTest. The name of a test in a
+ * nested class begins with that class, and the name of one invocation ends with its number: {@code WhenEmpty.pops[2]}.
  *
  * @param tests the names of the tests; empty for all
  */
 public record TestSelection(String className, List<String> tests) {
     private static final Pattern INVOCATION = Pattern.compile("^\\[\\d+]\\.|\\[.*?](?=$|[.\\[])", Pattern.DOTALL);
 
-    /** The name that selects no test, and only asks the framework for the names of all. */
+    /** The name that selects no test, and only asks the framework for all test names. */
     public static final String LIST = "(list)";
 
     public TestSelection {
@@ -36,20 +36,20 @@ public record TestSelection(String className, List<String> tests) {
     }
 
     /**
-     * Returns true if a test has the name of a method, or is one of its invocations. The name of an overloaded method
-     * has its parameters: {@code adds[int][2]} is an invocation of {@code adds[int]}.
+     * Returns true if a test is named after the given method, or is one of its invocations. The name of an overloaded
+     * method includes its parameters: {@code adds[int][2]} is an invocation of {@code adds[int]}.
      */
     public static boolean isOf(String test, String method) {
         return test.equals(method) || method(test).equals(method)
                 || method.endsWith("]") && test.startsWith(method + "[");
     }
 
-    /** Returns the name of a test without the numbers of its invocation. */
+    /** Returns the name of a test without its invocation numbers. */
     public static String method(String test) {
         return INVOCATION.matcher(test).replaceAll("");
     }
 
-    /** Returns other tests of the same class. */
+    /** Returns a selection of other tests from the same class. */
     public TestSelection with(List<String> others) {
         return new TestSelection(className, others);
     }

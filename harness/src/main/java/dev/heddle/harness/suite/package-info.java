@@ -1,2 +1,2 @@
-/** The types by which the runner, the adapter and the test frameworks work together on existing tests. */
+/** The types that the runner, the adapter and the test frameworks share to run existing tests. */
 package dev.heddle.harness.suite;

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
  * The threads of one execution, of which exactly one runs at any time.
  *
  * <p>An execution needs a single thread as long as no code waits. Code that waits keeps its thread, and the engine's
- * loop continues on another thread. When the code is resumed, its thread takes over again. A thread that the
- * application has started never runs the loop: it hands back to an idle thread when it waits or ends.
+ * loop continues on another thread. When the code is resumed, its thread takes over again. A thread started by the
+ * application never runs the loop: it hands control back to an idle thread when it waits or ends.
  */
 public final class ExecutionThreads {
     /** The name of the threads that continue the loop. */
@@ -36,8 +36,8 @@ public final class ExecutionThreads {
         /**
          * Ends {@link #block}, or starts a new thread.
          *
-         * @param giveTurn allows the thread to go on. The thread may run at once, so after this call the caller must
-         *     not read anything that the thread changes.
+         * @param giveTurn allows the thread to continue. The thread may run immediately, so after this call the caller
+         *     must not read anything that the thread changes.
          */
         default void unblock(Runnable giveTurn) {
             boolean isNew = thread().getState() == Thread.State.NEW;
@@ -50,10 +50,10 @@ public final class ExecutionThreads {
         }
     }
 
-    /** Threads that run no code of the application, ready to continue the loop. */
+    /** Threads that run no application code, ready to continue the loop. */
     private final Deque<Waiter> idle = new ArrayDeque<>();
     private final List<Thread> started = new ArrayList<>();
-    /** The group of the threads that continue the loop. They must not inherit a group of the application. */
+    /** The thread group for the threads that continue the loop. They must not inherit an application thread group. */
     private ThreadGroup group;
     private Consumer<Runnable> context;
     private BooleanSupplier step;
@@ -70,11 +70,12 @@ public final class ExecutionThreads {
     private boolean active;
 
     /**
-     * Runs an execution on the calling thread, and on others if code waits. All of them have ended on return.
+     * Runs an execution on the calling thread, and on others if code waits. All of them have ended by the time this
+     * method returns.
      *
      * @param nextStep checks the state after the last step, and takes the next step; returns false if the execution is
      *     over
-     * @param abandonAll ends all code that still waits, by {@link #visit}
+     * @param abandonAll ends all code that is still waiting, using {@link #visit}
      * @param around wraps the loop on each thread that runs it
      */
     public void run(BooleanSupplier nextStep, Runnable abandonAll, Consumer<Runnable> around) {
@@ -105,7 +106,7 @@ public final class ExecutionThreads {
         }
     }
 
-    /** Returns the thread that now runs the execution that began on {@code thread}. Thread-safe. */
+    /** Returns the thread that is now running the execution that started on {@code thread}. Thread-safe. */
     public static Thread runningFor(Thread thread) {
         return LockSupport.getBlocker(thread) instanceof ExecutionThreads own ? own.running : thread;
     }
@@ -116,12 +117,12 @@ public final class ExecutionThreads {
         switchTo(successor(), own);
     }
 
-    /** Returns a number that grows each time code is {@linkplain #suspend suspended}. */
+    /** Returns a number that increases each time code is {@linkplain #suspend suspended}. */
     public long suspensions() {
         return suspensions;
     }
 
-    /** Lets the loop continue on another thread, because the calling thread of the application ends. */
+    /** Lets the loop continue on another thread, because the calling application thread is ending. */
     public void leave() {
         handTo(successor());
     }
@@ -137,7 +138,7 @@ public final class ExecutionThreads {
         switchTo(other, next);
     }
 
-    /** Records a thread that ends during the execution, so that {@link #run} waits for its end. */
+    /** Records a thread that ends during the execution, so that {@link #run} waits for it to terminate. */
     public void started(Thread thread) {
         started.add(thread);
     }
@@ -148,14 +149,14 @@ public final class ExecutionThreads {
     }
 
     /**
-     * Ends the execution as soon as its code returns, waits or repeats a loop. {@link #run} then throws a
-     * {@link CancellationException}, and must not be called again. Any thread may call this method.
+     * Ends the execution as soon as its code returns, waits or starts another loop iteration. {@link #run} then throws
+     * a {@link CancellationException}, and must not be called again. Any thread may call this method.
      */
     public synchronized void abort() {
         update(active, true);
     }
 
-    /** Changes the state, and keeps {@link #ABORTING} in step with it. */
+    /** Changes the state, and keeps {@link #ABORTING} in sync with it. */
     private synchronized void update(boolean isActive, boolean aborts) {
         int before = active && aborted ? 1 : 0;
         active = isActive;
@@ -163,7 +164,7 @@ public final class ExecutionThreads {
         ABORTING.addAndGet((active && aborted ? 1 : 0) - before);
     }
 
-    /** Returns true if the calling thread has the turn, or if no execution is running. */
+    /** Returns true if it is the calling thread's turn, or if no execution is running. */
     public boolean isOwnedByCaller() {
         return over || running == Thread.currentThread();
     }
@@ -173,7 +174,9 @@ public final class ExecutionThreads {
         return aborted;
     }
 
-    /** Returns false if no execution in this JVM is being aborted. It is fast enough for every round of a loop. */
+    /**
+     * Returns false if no execution in this JVM is being aborted. It is fast enough to call on every loop iteration.
+     */
     public static boolean anyIsAborting() {
         return ABORTING.get() > 0;
     }

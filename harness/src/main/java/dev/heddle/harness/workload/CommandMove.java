@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Issues client commands. A command goes to a random node or, with a probability drawn for each execution, to the node
- * that last served the client.
+ * A move that issues client commands. A command goes to a random node or, with a probability drawn for each execution,
+ * to the node that last served the client.
  */
 public final class CommandMove extends Move {
     public static final String NAME = "command";
@@ -24,7 +24,7 @@ public final class CommandMove extends Move {
     private Addressees addressees;
     private int left;
     private int issued;
-    /** The share of commands that go to the node that last served their client; negative until it is drawn. */
+    /** The fraction of commands that go to the node that last served their client; negative until it is drawn. */
     private double returnShare = -1;
     private int read;
     private final Map<String, Integer> serving = new HashMap<>();

@@ -13,12 +13,12 @@ public interface Workload {
     Workload NONE = (count, rng) -> null;
 
     /**
-     * A command that has been drawn, and is not sent yet.
+     * A command that has been drawn but not yet sent.
      *
-     * @param receivers accepts the names of the nodes that may get the command
+     * @param receivers accepts the names of the nodes that may receive the command
      */
     record Draw(String text, Predicate<String> receivers) {
-        /** Creates a command that any node may get. */
+        /** Creates a command that any node may receive. */
         public Draw(String text) {
             this(text, node -> true);
         }
@@ -33,7 +33,8 @@ public interface Workload {
     Draw next(int count, Rng rng);
 
     /**
-     * Returns a command that a healthy system answers, or null. It is sent to the nodes in turn during a recovery phase.
+     * Returns a command that a healthy system replies to, or null. It is sent to the nodes in turn during a recovery
+     * phase.
      *
      * @param count the number of probes sent so far
      */
@@ -51,7 +52,7 @@ public interface Workload {
         return true;
     }
 
-    /** Returns true if clients prefer to return to a node that gave this answer, such as a leader. */
+    /** Returns true if clients prefer to return to a node that sent this reply, such as a leader. */
     default boolean serves(String answer) {
         return false;
     }

@@ -14,7 +14,7 @@ public final class WorkloadSample {
 
     private WorkloadSample() {}
 
-    /** Returns the texts of the sample. */
+    /** Returns the sample as strings. */
     public static List<String> of(Workload workload) {
         return IntStream.range(0, DRAWS).boxed().flatMap(draw -> Stream.concat(
                 drawn(() -> workload.next(draw % COMMANDS_PER_EXECUTION, new Rng(draw))),

@@ -12,10 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The things that the application has created in an execution and may fail to release, such as actors and threads. */
+/**
+ * The resources that the application has created in an execution and may fail to release, such as actors and threads.
+ */
 public final class Census {
 
-    /** A timer that is due later than this does not count as the end of anything. */
+    /** A timer that is due later than this is not expected to release anything. */
     public static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private static final int FIRST_PRUNING = 256;
@@ -25,23 +27,23 @@ public final class Census {
     private int pruneAt;
     private boolean probed;
 
-    /** Something that can leak. */
+    /** A resource that can leak. */
     public interface Item {
 
         boolean exists();
 
-        /** Returns true if a timeout may end the item. */
+        /** Returns true if a timeout may release the item. */
         default boolean expires() {
             return false;
         }
 
-        /** Returns the number of messages that wait in the item. */
+        /** Returns the number of messages queued in the item. */
         default int backlog() {
             return 0;
         }
     }
 
-    /** @param batch equal for items that were created together; null if no ordinary command has caused them */
+    /** @param batch equal for items that were created together; null if no ordinary command caused them */
     private record Entry(Node node, int incarnation, Label label, Object batch, Item item) {
 
         boolean exists() {
@@ -49,7 +51,7 @@ public final class Census {
         }
     }
 
-    /** The words for an item. Its origin is computed on demand, because that needs a stack trace. */
+    /** The description of an item. Its origin is computed on demand, because that needs a stack trace. */
     private static final class Label {
 
         private final String kind;
@@ -82,11 +84,11 @@ public final class Census {
     }
 
     /**
-     * Records a new item. Ignores those of existing tests, which have no commands.
+     * Records a new item. Ignores items in existing tests, which have no commands.
      *
-     * @param kind the word for such items, such as {@code threads}
-     * @param origin returns the place of its creation, or an empty string if a runtime manages the item, as with a
-     *     sharded entity. Only the backlog of such an item counts.
+     * @param kind the noun for such items, such as {@code threads}
+     * @param origin returns the source location where the item was created, or an empty string if a runtime manages the
+     *     item, as with a sharded entity. Only the backlog of such an item counts.
      */
     public void add(Node node, String kind, Supplier<String> origin, Item item) {
         if (world.deviations().areEnabled()) {
@@ -100,7 +102,7 @@ public final class Census {
         entries.add(new Entry(node, node.incarnation(), new Label(kind, origin), batch, item));
     }
 
-    /** Stops counting new items, because the recovery phase sends commands of its own until its last moment. */
+    /** Stops counting new items, because the recovery phase keeps sending its own commands until it ends. */
     public void probesBegin() {
         probed = true;
     }
@@ -109,7 +111,7 @@ public final class Census {
         probed = false;
     }
 
-    /** Returns true if an actor or thread has a timer that fires once, and soon. */
+    /** Returns true if an actor or thread has a one-shot timer that is due soon. */
     public boolean hasTimeout(Endpoint owner) {
         return world.armed().stream().anyMatch(timer -> timer.owner() == owner && !timer.isPeriodic()
                 && timer.deadlineNanos() - world.nowNanos() < SOON_NANOS);
@@ -135,7 +137,7 @@ public final class Census {
         return leftovers;
     }
 
-    /** Returns true if a timeout may end an item, or if its node still has work, which may release the item. */
+    /** Returns true if a timeout may release an item, or if its node still has work that may do so. */
     private boolean mayEnd(Entry entry) {
         return entry.item.expires() || world.ready().stream().anyMatch(work -> work.receiver().node() == entry.node);
     }

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The commands and answers of clients in one execution. Each reply is matched with its command. */
+/** The client commands and replies in one execution. Each reply is matched with its command. */
 final class ClientHistory {
     private final List<ClientEvent> events = new ArrayList<>();
     private final List<ClientEvent> eventsToRead = Collections.unmodifiableList(events);
@@ -48,7 +48,7 @@ final class ClientHistory {
         return receiver.isClient() ? ClientEvent.Role.SESSION : ClientEvent.Role.COMMAND;
     }
 
-    /** Records a call of a session, and returns the number of its operation. */
+    /** Records a call made by a session and returns its operation number. */
     int called(String session, Node machine, String text) {
         events.add(new ClientEvent.Invoked(operations, session, machine.index(), text, ClientEvent.Role.CALL));
         return operations++;

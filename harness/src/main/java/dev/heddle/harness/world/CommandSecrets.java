@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Masks the secrets in commands, and restores them when a command is sent.
+ * A codec that masks the secrets in commands and restores them when a command is sent.
  *
- * <p>A replay gets the values from a fixed sample of the scenario's commands, in which a real password occurs again and
- * again. A value that was drawn at random could not be restored in this way. It is no secret, and is not masked.
+ * <p>A replay gets the values from a fixed sample of the scenario's commands, in which a real password occurs
+ * repeatedly. A value that was drawn at random could not be restored in this way. It is not a secret, so it is not
+ * masked.
  */
 public final class CommandSecrets {
     private Supplier<List<String>> sample = List::of;
 
-    /** Null until a command has a secret. */
+    /** Null until a command contains a secret. */
     private SecretStore store;
 
     CommandSecrets() {}

@@ -69,7 +69,7 @@ public final class Operator {
         world.threads().atEndOfStep(() -> happened.accept(!world.failures.withdraw()));
     }
 
-    /** Replaces a pending message by another one. */
+    /** Replaces a pending message with another. */
     public void corrupt(Message message, Message other) {
         world.pendingEvents.replace(message, other);
     }

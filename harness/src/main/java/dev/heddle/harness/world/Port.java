@@ -37,8 +37,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The interface through which the adapter of the system under test reports events and reads the clock and random
- * numbers. Ignores events of nodes that are down.
+ * The interface through which the adapter for the system under test reports events and reads the clock and random
+ * numbers. Ignores events from nodes that are down.
  */
 public final class Port {
     private static final int MAX_DELIVERIES_PER_STEP = 10_000;
@@ -78,7 +78,7 @@ public final class Port {
         return context.running();
     }
 
-    /** Reports a sent message. Messages of a node that is down are lost. */
+    /** Reports a sent message. Messages from a node that is down are lost. */
     public void send(Message message) {
         if (message.leaves()) {
             pendingEvents.add(message);
@@ -96,7 +96,7 @@ public final class Port {
         }
     }
 
-    /** Cancels a timer. Returns false if it has fired, expired or been cancelled before. */
+    /** Cancels a timer. Returns false if it has already fired, expired or been cancelled. */
     public boolean cancel(Timer timer) {
         if (!timer.armed()) {
             return false;
@@ -110,7 +110,7 @@ public final class Port {
         ready(task, task.turn());
     }
 
-    /** Reports that a new message, or an arriving message or timer, waits in a mailbox. */
+    /** Reports that a new message, or an arriving message or timer, is waiting in a mailbox. */
     public void queue(Pending pending) {
         if (pending.receiver().node().up()) {
             pendingEvents.queue(pending);
@@ -118,7 +118,8 @@ public final class Port {
     }
 
     /**
-     * Reports that a message, timer or task can be handled next: it is the first of its mailbox, and a thread is free.
+     * Reports that a message, timer or task can be handled next: it is at the head of its mailbox, and a thread is
+     * free.
      *
      * @param turn the code that handles the message, timer or task when the engine chooses it
      */
@@ -128,23 +129,23 @@ public final class Port {
         }
     }
 
-    /** Reports that a message, timer or task is no longer ready, because something else has come ahead of it. */
+    /** Reports that a message, timer or task is no longer ready, because something else has moved ahead of it. */
     public void withdraw(Pending pending) {
         pendingEvents.withdraw(pending);
     }
 
-    /** Reports that a queued message, timer or task is gone without having had its turn. */
+    /** Reports that a queued message, timer or task was removed without being handled. */
     public void discard(Pending pending) {
         pendingEvents.discard(pending);
     }
 
-    /** Returns the message, timer or task that the running code handles, or null. */
+    /** Returns the message, timer or task that the running code is handling, or null. */
     public Pending handled() {
         return context.handled();
     }
 
     /**
-     * Reports that suspended code goes on. The event that the code handles is the cause of everything that is created
+     * Reports that suspended code resumes. The event that the code handles is the cause of everything that is created
      * in this step.
      */
     public void continues(Endpoint owner, Pending handled) {
@@ -157,7 +158,7 @@ public final class Port {
         return pendingEvents.nextSerial();
     }
 
-    /** Returns true if messages take their latency, and timers fire when they are due. */
+    /** Returns true if messages have latencies and timers fire when they are due. */
     public boolean isTimeSimulated() {
         return pendingEvents.time() instanceof SimulatedTime;
     }
@@ -172,19 +173,19 @@ public final class Port {
         failures.raced(race);
     }
 
-    /** Records a remark for the summary of the search. */
+    /** Records a remark for the search summary. */
     public void remark(Remark remark) {
         remarks.add(remark);
     }
 
-    /** Returns the remarks since the last call, which include those about the start of the system. */
+    /** Returns the remarks since the last call, including those about system startup. */
     public SortedSet<Remark> takeRemarks() {
         SortedSet<Remark> taken = new TreeSet<>(remarks);
         remarks.clear();
         return taken;
     }
 
-    /** Reports that a node has finished handling a client's command. Not needed if the node answers. */
+    /** Reports that a node has finished handling a client's command. Not needed if the node replies. */
     public void handledCommand(Node node) {
         if (node != null && node.up()) {
             remarks.add(HANDLED);
@@ -200,7 +201,7 @@ public final class Port {
     }
 
     /**
-     * Reports that a session of a client calls the application. Returns the number of the operation.
+     * Reports that a client session calls the application. Returns the operation number.
      *
      * @param session a name for the session
      * @param machine the node on which the session runs
@@ -214,13 +215,13 @@ public final class Port {
         clients.returned(new ClientEvent.Answered(operation, session, machine.index(), reply));
     }
 
-    /** Reports that a handler of the target is about to run. Throws the injected exception, if there is one. */
+    /** Reports that a handler in the target is about to run. Throws the injected exception, if there is one. */
     public void enters() {
         context.runsApplication();
         failures.enters();
     }
 
-    /** Reports that a request to a service, or its reply, is about to arrive. Returns true if a fault loses it. */
+    /** Reports that a request to a service, or its reply, is about to arrive. Returns true if a fault drops it. */
     public boolean losesCall() {
         try {
             enters();
@@ -236,14 +237,17 @@ public final class Port {
         return failures.hasInjected();
     }
 
-    /** Reports an exception that left a handler. Consequences of injected faults are ignored. */
+    /** Reports an exception that escaped from a handler. Consequences of injected faults are ignored. */
     public void failed(Failure uncaught) {
         if (!excusesOutage(uncaught.cause())) {
             failures.failed(uncaught);
         }
     }
 
-    /** Returns true, and leaves a remark, if an exception says that a fault has made a database server unreachable. */
+    /**
+     * Returns true, and records a remark, if an exception indicates that a fault has made a database server
+     * unreachable.
+     */
     public boolean excusesOutage(Throwable thrown) {
         boolean excused = failures.isOutage(thrown);
         if (excused) {
@@ -253,7 +257,7 @@ public final class Port {
         return excused;
     }
 
-    /** Reports a server outside the JVM, or the JDK. An execution repeats only with the same major version of it. */
+    /** Reports a server outside the JVM, or the JDK. An execution is reproducible only with the same major version. */
     public void dependsOn(String product, int majorVersion) {
         servers.put(product, product + "-" + majorVersion);
         remark(new Remark(Remark.Topic.SERVER, servers.get(product)));
@@ -289,19 +293,22 @@ public final class Port {
         failures.uncontrolled(behavior);
     }
 
-    /** Reports a call that was refused with an ordinary exception. The execution is rejected if that is not caught. */
+    /**
+     * Reports a call that was blocked with an ordinary exception. The execution is unsupported if the exception is not
+     * caught.
+     */
     public void refused(UncontrolledBehavior refusal) {
         failures.refused(refusal);
-        // Without the name of the actor or thread, so that all nodes with the same code have one line.
+        // Omit the actor or thread name, so that all nodes with the same code share one line.
         remark(new Remark(Remark.Topic.REFUSED, refusal.action().words(actor -> "").strip()));
     }
 
-    /** Returns the {@linkplain #refused refusals} of this execution, the latest last. */
+    /** Returns the {@linkplain #refused blocked calls} in this execution, oldest first. */
     public List<UncontrolledBehavior> refusals() {
         return failures.refusals();
     }
 
-    /** Reports that an actor handles a stashed message. Ends the step if that seems to be endless. */
+    /** Reports that an actor is handling a stashed message. Ends the step if the unstashing appears to be endless. */
     public void unstashes() {
         context.countDelivery(false);
         if (context.deliveriesInStep() > MAX_DELIVERIES_PER_STEP) {
@@ -320,7 +327,7 @@ public final class Port {
         return context.nowNanos();
     }
 
-    /** Returns the random numbers of the running node. */
+    /** Returns the random source of the running node. */
     public NodeRandom random() {
         return context.random();
     }

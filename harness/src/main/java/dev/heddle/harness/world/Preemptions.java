@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides at which places running code is preempted.
+ * The logic that decides where running code is preempted.
  *
- * <p>A replay is told in advance, by {@link Preempt} events. A search cannot know which places the next step will
- * reach. So the search decides only when the code reaches a source location, and then inserts the event into the history before
- * the current step.
+ * <p>A replay knows the locations in advance from {@link Preempt} events. A search cannot know which locations the next
+ * step will reach, so it decides only when the code reaches a source location, and then inserts the event into the
+ * history before the current step.
  */
 public final class Preemptions {
-    /** The share of a search's executions that have preemptions. */
+    /** The fraction of a search's executions that have preemptions. */
     private static final double SHARE = 0.6;
     private static final int MAX_PER_EXECUTION = 4;
     /** Each execution draws the probability of a preemption at an operation on shared memory from this range. */
@@ -33,25 +33,27 @@ public final class Preemptions {
      */
     private static final double UNSHARED_FACTOR = 0.1;
 
-    /** The operations at one place in one step after which preemptions there become rarer, as in a loop. */
+    /**
+     * The number of operations at one location in one step after which preemptions there become rarer, as in a loop.
+     */
     private static final int FEW_OPERATIONS = 4;
     /**
      * The maximum number of additional preemptions in an execution that are aimed at conflicts, and the range of their
-     * probability at a new place.
+     * probability at a new location.
      */
     private static final int MAX_AIMED = 24;
     private static final LogUniform AIMED_CHANCE = new LogUniform(0.05, 0.8);
 
     private final World world;
-    /** The number of aimed preemptions at each place. Each halves the probability of the next one there. */
+    /** The number of targeted preemptions at each location. Each halves the probability of the next one there. */
     private final Map<String, Integer> aimedAt = new HashMap<>();
     private final Set<Planned> planned = new LinkedHashSet<>();
     /**
-     * The planned preemptions by their places. Each operation looks its place up, and an order of a test class has
-     * hundreds of preemptions.
+     * The planned preemptions by source location. Every operation looks up its location, and a schedule for a test
+     * class has hundreds of preemptions.
      */
     private final Map<String, List<Planned>> plannedAt = new HashMap<>();
-    /** The number of operations in the current step, by owner and place. */
+    /** The number of operations in the current step, by owner and location. */
     private final Map<Place, Integer> reached = new HashMap<>();
     private final Set<String> sharedVariables = new HashSet<>();
     private Rng rng;
@@ -59,17 +61,17 @@ public final class Preemptions {
     private int left;
     private double aimedChance;
     private int aimedLeft;
-    /** The time of the step before the current step, or -1 if a search must not preempt the current step. */
+    /** The time of the previous step, or -1 if a search must not preempt the current step. */
     private long beforeNanos;
 
-    /** The knowledge about the memory of an operation. */
+    /** The known sharing state of the memory that an operation accesses. */
     public enum Sharing {
-        /** Only one actor, task or thread has touched it so far. */
+        /** Only one actor, task or thread has accessed the memory so far. */
         NONE,
         SHARED,
         /**
-         * Two of them have touched the same object in close succession, and one has changed it. This is the near miss
-         * of TSVD (Li et al., SOSP 2019).
+         * Two actors, tasks or threads accessed the same object in close succession, and one modified it. This is the
+         * near miss of TSVD (Li et al., SOSP 2019).
          */
         CONFLICTING
     }
@@ -100,14 +102,14 @@ public final class Preemptions {
     }
 
     /**
-     * Returns the modifiable set of the fields and classes that several threads have touched in this execution. A
-     * search may add those of an earlier execution before any code runs.
+     * Returns the modifiable set of fields and classes that several threads have touched in this execution. A
+     * search may add entries from an earlier execution before any code runs.
      */
     public Set<String> sharedVariables() {
         return sharedVariables;
     }
 
-    /** Draws the preemptions of the rest of this round from a generator. */
+    /** Draws the preemptions for the rest of this round from a generator. */
     public void search(Rng source) {
         rng = source;
         left = rng.chance(SHARE) ? 1 + rng.nextInt(MAX_PER_EXECUTION) : 0;
@@ -134,7 +136,7 @@ public final class Preemptions {
         beforeNanos = action instanceof Pending && !world.recoveryPhase().begun() ? world.nowNanos() : -1;
     }
 
-    /** Returns the first planned preemption whose place has not been reached, or null. */
+    /** Returns the first planned preemption whose location has not been reached, or null. */
     public Preempt unreached() {
         return planned.isEmpty() ? null : planned.iterator().next().event;
     }

@@ -5,8 +5,8 @@ import dev.heddle.harness.delivery.StepContext;
 import java.util.List;
 
 /**
- * The moment at which the system became ready for commands and faults. The limits of an execution count from there. A
- * system without a condition for readiness is ready from the beginning. Each later round is ready when it begins.
+ * The moment at which the system became ready for commands and faults. An execution's limits are measured from that
+ * point. A system without a readiness condition is ready from the beginning. Each later round is ready when it begins.
  */
 public final class Readiness {
     private final StepContext context;
@@ -33,7 +33,9 @@ public final class Readiness {
         firstExecution = first;
     }
 
-    /** Returns true in the first execution of a search, when nothing shows yet that the system can start at all. */
+    /**
+     * Returns true in the first execution of a search, when there is no evidence yet that the system can start at all.
+     */
     public boolean isFirstExecution() {
         return firstExecution;
     }

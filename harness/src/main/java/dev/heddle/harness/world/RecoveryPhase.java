@@ -25,12 +25,12 @@ public final class RecoveryPhase {
         passed = false;
     }
 
-    /** Asks that the strategy chooses again once this round has passed its final checks. */
+    /** Requests that control return to the strategy once this round has passed its final checks. */
     public void continueAfterwards() {
         followed = true;
     }
 
-    /** Returns true if the execution goes on after this round. */
+    /** Returns true if the execution continues after this round. */
     public boolean isFollowed() {
         return followed;
     }
@@ -62,7 +62,9 @@ public final class RecoveryPhase {
         overNanos = nowNanos + lengthNanos;
     }
 
-    /** Returns the simulated time at which the recovery phase has cleared the faults, in nanoseconds; 0 before it begins. */
+    /**
+     * Returns the simulated time at which the recovery phase cleared the faults, in nanoseconds; 0 before it begins.
+     */
     public long begunNanos() {
         return begun() ? begunNanos : 0;
     }

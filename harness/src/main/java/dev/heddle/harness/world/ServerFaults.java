@@ -3,9 +3,9 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.delivery.Node;
 
 /**
- * The faults that {@linkplain Node#isServer servers} get.
+ * The fault settings for {@linkplain Node#isServer servers}.
  *
- * @param share the share of all servers together in each kind of fault
+ * @param share the fraction of each kind of fault that goes to the servers as a whole
  * @param losePower false if servers are only killed, because they do not promise to survive a power loss
  */
 public record ServerFaults(double share, boolean losePower) {

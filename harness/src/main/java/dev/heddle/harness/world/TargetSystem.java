@@ -16,7 +16,7 @@ public interface TargetSystem extends AutoCloseable {
     /** Starts a node. {@link Node#incarnation} is 1 for a boot and higher for a recovery. */
     void start(Node node);
 
-    /** Ends the code of a node that waits or is preempted. The node is already marked as down. */
+    /** Aborts a node's waiting or preempted code. The node is already marked as down. */
     default void abandon(Node node) {}
 
     /** Returns true if the system has done all its work, even though timers may still be armed. */
@@ -29,7 +29,7 @@ public interface TargetSystem extends AutoCloseable {
         return false;
     }
 
-    /** Returns true while code is preempted, so that the state of its node may be half changed. */
+    /** Returns true while code is preempted, so that the state of its node may be partially updated. */
     default boolean isPreempted() {
         return false;
     }
@@ -56,7 +56,7 @@ public interface TargetSystem extends AutoCloseable {
     Message command(Endpoint client, Node node, String text, int operation);
 
     /**
-     * Returns the name of a command's operation, which is equal for a retry, or null if each command is a new
+     * Returns the name of a command's operation, which stays the same across retries, or null if each command is a new
      * operation.
      */
     default String operation(String text) {
@@ -98,7 +98,7 @@ public interface TargetSystem extends AutoCloseable {
     /** Called at the end of an execution, while its nodes still run, so that the system can add its remarks. */
     default void executionEnded() {}
 
-    /** Resets the system for a new execution, after every node was stopped. */
+    /** Resets the system for a new execution, after every node has been stopped. */
     void reset();
 
     @Override

@@ -148,7 +148,7 @@ public final class World {
 
     /**
      * Asserts the invariants that hold between two steps, in time proportional to the size of the world. Returns true,
-     * so that an {@code assert} statement can make the call.
+     * so that it can be called from an {@code assert} statement.
      */
     public boolean assertConsistent() {
         assert upCount() == nodes().stream().filter(Node::up).count() : "the count of running nodes is wrong";
@@ -156,7 +156,7 @@ public final class World {
         return true;
     }
 
-    /** Performs an action as a part of the current step. */
+    /** Performs an action as part of the current step. */
     public void perform(Action action) {
         if (action instanceof Pending pending) {
             deliveries.deliver(pending);
@@ -188,7 +188,7 @@ public final class World {
         return view;
     }
 
-    /** Returns the means by which commands and faults change the world. */
+    /** Returns the operator through which commands and faults change the world. */
     public Operator operator() {
         return operator;
     }
@@ -268,12 +268,12 @@ public final class World {
         return timers.all();
     }
 
-    /** Returns the messages, timers and tasks that can have their turn inside their nodes, the oldest first. */
+    /** Returns the messages, timers and tasks that are ready to run on their nodes, oldest first. */
     public List<Pending> ready() {
         return pendingEvents.ready();
     }
 
-    /** Returns the date at which the wall clocks begin: that of the options, or else the target's own. */
+    /** Returns the date at which the wall clocks start: the date in the options, or else the target's own. */
     public StartDate beginsAt(StartDate preferred) {
         return Objects.requireNonNullElse(options.timing().beginsAt(), preferred);
     }
@@ -323,7 +323,7 @@ public final class World {
         return context.nowNanos();
     }
 
-    /** Returns the index of the node that the last step ran, or -1. */
+    /** Returns the index of the node that ran in the last step, or -1. */
     public int acted() {
         return context.acted();
     }
@@ -364,17 +364,17 @@ public final class World {
         return failures.faultFree();
     }
 
-    /** Returns the node with a name, or null. */
+    /** Returns the node with the given name, or null. */
     public Node node(String name) {
         return endpoints.node(name);
     }
 
-    /** Returns the channel between two endpoints, or null if none was used yet. */
+    /** Returns the channel between two endpoints, or null if none has been used yet. */
     public Channel channel(String from, String to) {
         return endpoints.channel(from, to);
     }
 
-    /** Returns the client with a name. Creates it if it does not exist. */
+    /** Returns the client with the given name. Creates it if it does not exist. */
     public Endpoint client(String name) {
         return endpoints.getOrAdd(name, null);
     }

@@ -17,13 +17,13 @@ public record WorldOptions(
         checkNames(nodes);
     }
 
-    /** Creates options with the default faults of servers. */
+    /** Creates options with the default server faults. */
     public WorldOptions(List<String> nodes, NetworkKind network, Timing timing, Duration maxClockSkew) {
         this(nodes, network, timing, maxClockSkew, ServerFaults.DEFAULT);
     }
 
     /**
-     * Checks that the names of nodes are distinct, can be written in a schedule, and are not names of clients.
+     * Checks that node names are distinct, can be written in a schedule, and are not client names.
      *
      * @throws IllegalArgumentException if a name is not valid; the message is shown to the user
      */

@@ -23,7 +23,7 @@ public final class WorldView implements Cluster {
         this.world = world;
     }
 
-    /** Returns true if the monitor asked for states or commands and never got any. */
+    /** Returns true if the monitor asked for states or commands and never received any. */
     public boolean blank() {
         return looked && !shown;
     }

@@ -19,14 +19,17 @@ enum BuiltInInvariant implements Invariant {
      * data race, and behaves differently once the actors run in separate processes.
      *
      * <p>There are no false alarms: messages that an actor sends to itself and messages that the network duplicated
-     * are not judged. Values computed on first use, such as a hash, do not count as changes. Neither do changes within
+     * are not checked. Values computed on first use, such as a hash, do not count as changes. Neither do changes within
      * thread-safe objects, such as an {@code AtomicLong}, if sender and receiver are on the same node.
      */
     NO_CHANGED_MESSAGE("no-changed-message"),
     NO_UNCAUGHT_EXCEPTION(NoUncaughtException.ID),
-    /** No deadlock: no threads wait for each other, and no pool's threads all wait for work that needs one of them. */
+    /**
+     * No deadlock: no threads wait for each other, and no pool has all its threads waiting for work that needs one of
+     * them.
+     */
     NO_DEADLOCK("no-deadlock"),
-    /** No data race: no two threads are in an object that is not thread-safe, or in the state of an actor. */
+    /** No data race: no two threads concurrently access a non-thread-safe object or an actor's state. */
     NO_DATA_RACE(DataRace.INVARIANT);
 
     private final String id;

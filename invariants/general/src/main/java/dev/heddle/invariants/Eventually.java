@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * A liveness property, which must hold at the recovery phase of an execution.
+ * A liveness property, which must hold by the end of an execution's recovery phase.
  *
- * <p>To avoid false alarms, executions are judged only if all nodes were started before the first command: a message to
- * a node that was never started is lost without a fault. A minimized schedule may not start every node.
+ * <p>To avoid false alarms, executions are checked only if all nodes were started before the first command: a message
+ * to a node that was never started is lost without a fault. A minimized schedule may not start every node.
  */
 record Eventually(String id, Supplier<RecoveryPhaseMonitor> property) implements Invariant {
     @Override

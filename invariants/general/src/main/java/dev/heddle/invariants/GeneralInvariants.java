@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Invariants for any system of actors, and factories for a scenario's own properties. */
+/** Invariants for any actor system, and factories for a scenario's own properties. */
 public final class GeneralInvariants {
     private GeneralInvariants() {}
 
@@ -32,7 +32,7 @@ public final class GeneralInvariants {
     }
 
     /**
-     * Returns {@code answers-are-durable}: if an actor answers a client and persists events in the same handler, the
+     * Returns {@code answers-are-durable}: if an actor replies to a client and persists events in the same handler, the
      * events are not lost.
      */
     public static Invariant repliesAreDurable() {
@@ -51,9 +51,9 @@ public final class GeneralInvariants {
      * Returns {@code no-progress}: a system without faults that runs fairly leaves no client waiting. For scenarios
      * that {@code settle}.
      *
-     * @param progress accepts the replies that count. If the scenario has a probe, some node must give one of these
-     *     answers within the time in which the scenario settles; without a probe, every command of an execution without
-     *     faults must get one.
+     * @param progress accepts the replies that count. If the scenario has a probe, some node must send such a reply
+     *     within the scenario's recovery time; without a probe, every command in a fault-free execution must receive
+     *     one.
      */
     public static Invariant noProgress(Predicate<String> progress) {
         return new NoProgress(progress, false);
@@ -80,18 +80,19 @@ public final class GeneralInvariants {
     }
 
     /**
-     * Returns {@code no-leaks}: when the recovery phase is over, no node has more than some {@link Leftover}s of one origin.
+     * Returns {@code no-leaks}: when the recovery phase is over, no node has more than the allowed number of {@link
+     * Leftover}s from one origin.
      */
     public static Invariant noLeaks(int allowed) {
         return eventually(NoLeaks.ID, () -> new NoLeaks(allowed));
     }
 
-    /** Returns a liveness property that must become true within a time after faults have stopped. */
+    /** Returns a liveness property that must become true within the given time after faults have stopped. */
     public static Invariant within(Duration deadline, Invariant property) {
         return new WithDeadline(property, deadline);
     }
 
-    /** Returns a target's invariants, followed by any missing invariants of {@link #all}. */
+    /** Returns a target's invariants, followed by any missing invariants from {@link #all}. */
     public static List<Invariant> addedTo(List<Invariant> own) {
         List<String> ids = own.stream().map(Invariant::id).toList();
         return Stream.concat(own.stream(), all().stream().filter(general -> !ids.contains(general.id()))).toList();

@@ -4,9 +4,9 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
 
-/** A monitor that records whether its property was checked at a recovery phase. */
+/** A monitor that records whether its property was checked in a recovery phase. */
 public abstract class LivenessMonitor implements RecoveryPhaseMonitor {
-    /** The condition of every invariant that is checked at a recovery phase, for {@link Invariant#needs}. */
+    /** The precondition of every invariant that is checked in a recovery phase, for {@link Invariant#needs}. */
     public static final String RECOVERY_PHASE = "an execution with a complete recovery phase (Scenario.settles)";
 
     private boolean judged;

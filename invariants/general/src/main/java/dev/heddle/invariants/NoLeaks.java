@@ -4,12 +4,12 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
-/** No leaks: when the recovery phase is over, no node has more than the allowed number of things from one origin. */
+/** No leaks: when the recovery phase is over, no node has more than the allowed number of resources from one origin. */
 record NoLeaks(int allowed) implements RecoveryPhaseMonitor {
 
     static final String ID = "no-leaks";
 
-    /** Waits for the whole time, because the handler of a pending timeout may still leak something. */
+    /** Waits for the whole recovery phase, because the handler of a pending timeout may still leak something. */
     @Override
     public boolean awaits(Cluster cluster) {
         return true;

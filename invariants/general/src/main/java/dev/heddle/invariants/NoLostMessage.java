@@ -9,8 +9,8 @@ import dev.heddle.harness.log.Clause;
 import java.util.List;
 
 /**
- * Checks that no message is lost for the given reason. Dead letters and unhandled messages count only until the first
- * fault, because a correct system may lose messages to a crashed node.
+ * An invariant that checks that no message is lost for the given reason. Dead letters and unhandled messages count only
+ * until the first fault, because a correct system may lose messages to a crashed node.
  */
 record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant {
     @Override

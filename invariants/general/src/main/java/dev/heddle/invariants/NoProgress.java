@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Detects a client that still waits for a reply after the system has run fairly and without faults.
+ * An invariant that detects a client still waiting for a reply after the system has run fairly and without faults.
  *
- * <p>Checked only at the recovery phase of an execution. If the scenario has a probe, at least one of the probes sent must be
- * answered as promised. Without a probe, every command must be answered, provided that no fault has happened since the
- * execution began: then no command can have been lost.
+ * <p>Checked only at the end of the recovery phase. If the scenario has a probe, at least one of the probes sent must
+ * be answered as promised. Without a probe, every command must be answered, provided that no fault has happened since
+ * the execution began: then no command can have been lost.
  *
  * <p>There are no false alarms for a target that makes this promise. Probes are sent when all nodes are up and
  * connected, no later message is lost, and the run lasts as long as the target claims to need. Commands that a crash, a
- * partition or a drop may have lost need no reply. A run that is still busy at its limit of deliveries is not judged.
+ * partition or a drop may have lost need no reply. A run that is still busy at its delivery limit is not checked.
  *
  * @param progress accepts the replies that count as progress. An error never counts as the reply to a probe.
- * @param despiteProbe true if every command of an execution without faults needs a reply even if there is a probe
+ * @param despiteProbe true if every command in a fault-free execution needs a reply even if there is a probe
  */
 record NoProgress(Predicate<String> progress, boolean despiteProbe) implements Invariant {
     static final String ID = "no-progress";
@@ -50,9 +50,9 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
     private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {
         private final List<ClientEvent> operations = new ArrayList<>();
         private final BitSet answered = new BitSet();
-        /** The operations that are probes of this round. A late reply to an earlier probe proves nothing. */
+        /** The probe operations in this round. A late reply to an earlier probe proves nothing. */
         private final BitSet probes = new BitSet();
-        /** The last reply to a probe that was an error, or null. */
+        /** The last error reply to a probe, or null. */
         private String refusal;
         private ClientEvent lastProbe;
         private int seen;

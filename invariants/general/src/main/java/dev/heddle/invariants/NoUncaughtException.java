@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * No uncaught exception: no exception leaves a handler or a thread, and no process exits with an error.
+ * No uncaught exception: no exception escapes from a handler or a thread, and no process exits with an error.
  *
  * <p>The engine decides which exceptions count ({@link Cluster#failure()}); injected ones do not. A violation is
  * identified by the exception's class and by its top frame in the application, if it has one. An exception wrapped in
- * others is identified by the first in the chain of causes that has such a frame, or else by the last cause. Everything
- * else varies between runs or with unrelated changes of the code: line numbers, numbers in generated names, the depth
+ * others is identified by the first in the cause chain that has such a frame, or else by the last cause. Everything
+ * else varies between runs or with unrelated code changes: line numbers, numbers in generated names, the depth
  * of an overflowing stack, and the stack of exceptions that the JVM throws from optimized code.
  */
 final class NoUncaughtException {
@@ -36,7 +36,7 @@ final class NoUncaughtException {
         Throwable thrown = failure.cause();
         Throwable origin = origin(thrown);
         String frame = topFrame(origin);
-        // The error of a class initializer has no message of its own.
+        // A class initializer error has no message of its own.
         Throwable reason = origin instanceof ExceptionInInitializerError && origin.getCause() != null
                 ? origin.getCause()
                 : origin;
@@ -78,7 +78,7 @@ final class NoUncaughtException {
         return thrown.getStackTrace().length == 0;
     }
 
-    /** Returns the first exception in the chain of causes with a frame in the application, or the last cause. */
+    /** Returns the first exception in the cause chain that has an application frame, or the last cause. */
     private static Throwable origin(Throwable thrown) {
         Throwable last = thrown;
         for (int i = 0; i < MAX_CAUSES; i++) {

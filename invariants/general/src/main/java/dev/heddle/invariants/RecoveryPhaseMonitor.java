@@ -5,8 +5,8 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 
 /**
- * A monitor of a property that must become true during the recovery phase of an execution. The property is checked only when
- * the recovery phase is over, because faults may delay it for as long as they last.
+ * A monitor for a property that must become true during the recovery phase of an execution. The property is checked
+ * only when the recovery phase is over, because faults may delay it for as long as they last.
  */
 @FunctionalInterface
 public interface RecoveryPhaseMonitor extends Monitor {
@@ -14,8 +14,8 @@ public interface RecoveryPhaseMonitor extends Monitor {
     Violation unmet(Cluster cluster);
 
     /**
-     * Returns true if the property is promised for the current network. By default all nodes must be able to reach each
-     * other, so that nothing is demanded of a cluster with a severed link.
+     * Returns true if the property is required to hold on the current network. By default all nodes must be able to
+     * reach each other, so that nothing is required of a cluster with a severed link.
      */
     default boolean isOwedBy(Cluster cluster) {
         for (int from = 0; from < cluster.size(); from++) {

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A node that recovers has the same state as before its crash. The states are compared if the node had stored all of
- * its changes, and both states consist of the same number of changes.
+ * The invariant that a recovered node has the same state as before its crash. The states are compared if the node had
+ * stored all of its changes, and both states consist of the same number of changes.
  */
 final class StateSurvivesRestart implements Invariant {
     static final String ID = "state-survives-restart";

@@ -5,7 +5,7 @@ import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.secret.Secrets;
 import java.util.regex.Pattern;
 
-/** Formats the application's text for reports: one line of bounded length that is the same in every run. */
+/** A formatter for application text in reports: one line of bounded length that is the same in every run. */
 public final class Text {
     private static final int MAX_LENGTH = 200;
 
@@ -13,7 +13,7 @@ public final class Text {
 
     private Text() {}
 
-    /** Returns the text in one line, without identity hashes and lambda numbers, cut after 200 characters. */
+    /** Returns the text on one line, without identity hashes and lambda numbers, truncated to 200 characters. */
     public static String line(String text) {
         String line = BREAKS.matcher(text.strip()).replaceAll(" ");
         line = Secrets.mask(StableText.of(line));

@@ -1,2 +1,2 @@
-/** Invariants of any system of actors. Scenarios choose them from {@link dev.heddle.invariants.GeneralInvariants}. */
+/** Invariants for any actor system. Scenarios choose them from {@link dev.heddle.invariants.GeneralInvariants}. */
 package dev.heddle.invariants;

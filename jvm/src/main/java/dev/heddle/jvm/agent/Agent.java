@@ -50,11 +50,9 @@ import java.util.logging.LogManager;
 import java.util.stream.Stream;
 import net.bytebuddy.agent.ByteBuddyAgent;
 
-/**
- * The agent that rewrites the JDK's classes, once for each JVM. The JVM calls this class if Heddle's jar is its agent.
- */
+/** The agent that rewrites the JDK's classes, once per JVM. The JVM calls this class if Heddle's jar is its agent. */
 public final class Agent {
-    /** The handlers for files. Each thread calls them when it loads a class. */
+    /** The file handlers. Each thread calls them when it loads a class. */
     private static final List<Class<?>> FILES = List.of(ArchiveCalls.class, AttributeCalls.class, ChannelCalls.class,
             FileCalls.class, PathCalls.class, StreamCalls.class, WatchCalls.class);
 
@@ -68,12 +66,12 @@ public final class Agent {
 
     private static Instrumentation jvm;
 
-    /** The reason why the installation has failed, or null. A second attempt would find a half rewritten JDK. */
+    /** The reason the installation failed, or null. A second attempt would find a half-rewritten JDK. */
     private static IllegalStateException failure;
 
     private Agent() {}
 
-    /** Called by the JVM for the option {@code -javaagent}. */
+    /** Called by the JVM for the {@code -javaagent} option. */
     public static void premain(String options, Instrumentation instrumentation) {
         agentmain(options, instrumentation);
     }
@@ -93,7 +91,7 @@ public final class Agent {
         shareWithMockito();
     }
 
-    /** Gives classes their hashes before other code asks for them, which would get values that differ between runs. */
+    /** Gives classes their hashes before other code asks for them and gets values that differ between runs. */
     private static void hashLoadedClasses() {
         for (Class<?> type : jvm.getAllLoadedClasses()) {
             IdentityHashes.assignByName(type);
@@ -101,7 +99,8 @@ public final class Agent {
     }
 
     /**
-     * Rewrites the JDK's classes, unless that has been done. Attaches to the JVM if it was started without the agent.
+     * Rewrites the JDK's classes, unless they are already rewritten. Attaches to the JVM if it was started without the
+     * agent.
      *
      * @throws IllegalStateException if the classes cannot be rewritten; the message tells the user what to do
      */
@@ -134,14 +133,14 @@ public final class Agent {
         BareHashes.readBy(IdentityHashes::existing);
     }
 
-    /** Gives the instrumentation to Byte Buddy's own installer, which Mockito asks before it attaches an agent. */
+    /** Gives the instrumentation to Byte Buddy's own installer, which Mockito consults before it attaches an agent. */
     private static void shareWithMockito() {
         try {
-            // The name is built at run time, because the build relocates Heddle's copy, and all names of it.
+            // The name is built at run time, because the build relocates Heddle's copy and every reference to it.
             ClassLoader.getSystemClassLoader().loadClass(String.join(".", "net", "bytebuddy", "agent", "Installer"))
                     .getMethod("premain", String.class, Instrumentation.class).invoke(null, "", jvm);
         } catch (ReflectiveOperationException absent) {
-            // Mockito then attaches its own agent, which only takes longer.
+            // Mockito then attaches its own agent, which is merely slower.
         }
     }
 
@@ -154,7 +153,7 @@ public final class Agent {
         }
     }
 
-    /** Initializes the classes that look up fields of the JDK, so that a missing field is noticed at once. */
+    /** Initializes the classes that look up JDK fields, so that a missing field is noticed immediately. */
     private static void findFields() {
         try {
             SimulatedJvm.usersOfJdkFields().forEach(Agent::initialize);
@@ -166,7 +165,7 @@ public final class Agent {
     }
 
     /**
-     * Loads the classes of the handlers that run during class loading. Class loaders hash objects and take locks, so
+     * Loads the handler classes that run during class loading. Class loaders hash objects and take locks, so
      * these handlers must not need a class loader in turn.
      */
     private static void loadWhatClassLoadingCalls() {

@@ -26,7 +26,7 @@ public final class AgentJar {
         return flag(file, Agent.class, new Manifest());
     }
 
-    /** Writes the jar of another agent of this module, for a JVM that does not have Heddle on its classpath. */
+    /** Writes the jar for another agent in this module, for a JVM that does not have Heddle on its classpath. */
     public static String flag(Path file, Class<?> agent) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH,

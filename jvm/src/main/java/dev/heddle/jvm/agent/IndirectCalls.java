@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The interceptions that apply {@link Intercept.Call} and {@link Intercept.BeforeCall} to calls by reflection and
- * through method handles, which have no call site that could be rewritten.
+ * The interceptions that apply {@link Intercept.Call} and {@link Intercept.BeforeCall} to reflective and method handle
+ * calls, which have no call site to rewrite.
  */
 public final class IndirectCalls {
     private static final String LOOKUP = "java.lang.invoke.MethodHandles$Lookup.";

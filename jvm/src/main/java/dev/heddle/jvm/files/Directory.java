@@ -12,10 +12,10 @@ import java.util.function.BiConsumer;
 
 /** A directory. The entries of a real directory appear in it when they are first needed. */
 public final class Directory extends Inode {
-    /** The listeners that are told the name of each entry that changes. */
+    /** The listeners that are notified with the name of each entry that changes. */
     final List<BiConsumer<WatchEvent.Kind<Path>, String>> watchers = new ArrayList<>();
 
-    /** True once a listing needs no further look at the real directory. */
+    /** True once a listing no longer needs to read the real directory. */
     boolean listed;
 
     private final RealFiles real;
@@ -33,7 +33,7 @@ public final class Directory extends Inode {
         return FileContent.PAGE_BYTES;
     }
 
-    /** Returns the entry with a name, or null. */
+    /** Returns the entry with the given name, or null. */
     Inode get(String name) {
         if (name.equals(".") || name.equals("..")) {
             return name.equals(".") || parent == null ? this : parent;

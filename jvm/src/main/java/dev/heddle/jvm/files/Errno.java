@@ -2,7 +2,7 @@ package dev.heddle.jvm.files;
 
 import dev.heddle.harness.disk.DiskException;
 
-/** The errors of file operations, with their names, numbers and texts on Linux. */
+/** File operation errors, with their Linux names, numbers and messages. */
 public enum Errno {
     EACCES(13, "Permission denied"),
     EBADF(9, "Bad file descriptor"),

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The bytes of a file, in two versions: as reads see them, and as the disk has them. Both consist of pages, and a
+ * The bytes of a file, in two versions: as reads see them, and as stored on disk. Both consist of pages, and a
  * missing page holds zeros. The versions share a page until it is written.
  */
 final class FileContent {
@@ -24,7 +24,7 @@ final class FileContent {
 
     private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
-    /** The pages that reads see, by their numbers, except those that are {@link #mapped}. */
+    /** The pages that reads see, by page number, except those that are {@link #mapped}. */
     private final NavigableMap<Long, byte[]> cached = new TreeMap<>();
 
     private final NavigableMap<Long, byte[]> stored = new TreeMap<>();
@@ -32,7 +32,7 @@ final class FileContent {
     /** The pages that have been written since the last {@link #force}. */
     private final Set<Long> dirty = new TreeSet<>();
 
-    /** The pages that lie in {@link #memory}. */
+    /** The pages that reside in {@link #memory}. */
     private final NavigableSet<Long> mapped = new TreeSet<>();
 
     private MappedMemory memory;
@@ -47,12 +47,12 @@ final class FileContent {
         return size;
     }
 
-    /** Returns true if the bytes can change without a call of {@link #write}. */
+    /** Returns true if the bytes can change without a call to {@link #write}. */
     boolean isMappedForWriting() {
         return mappedForWriting;
     }
 
-    /** Fills a buffer, as far as the file reaches. */
+    /** Fills a buffer, stopping at the end of the file. */
     void read(long position, ByteBuffer into) {
         for (long at = position; into.hasRemaining() && at < size;) {
             int offset = (int) (at % PAGE_BYTES);
@@ -78,7 +78,7 @@ final class FileContent {
         }
     }
 
-    /** Cuts the file, or extends it with zeros. */
+    /** Truncates the file, or extends it with zeros. */
     void resize(long newSize) {
         if (newSize < size) {
             long last = newSize / PAGE_BYTES;
@@ -194,8 +194,8 @@ final class FileContent {
     }
 
     /**
-     * Keeps any of the overwritten sectors, and a prefix of the appended ones. The file system records a larger size
-     * only after the data, so a file never ends with garbage.
+     * Keeps an arbitrary subset of the overwritten sectors, and a prefix of the appended ones. The file system records
+     * a larger size only after the data, so a file never ends with garbage.
      */
     private void tear(Rng rng) {
         long overwritten = smallestSize;
@@ -205,7 +205,7 @@ final class FileContent {
             byte[] page = page(number).clone();
             for (int offset = 0; offset < PAGE_BYTES; offset += SECTOR_BYTES) {
                 long start = number * PAGE_BYTES + offset;
-                // The sector in which the appended bytes begin was written if any appended bytes have survived.
+                // The sector in which the appended bytes begin was written if any appended bytes survived.
                 boolean hasAppended = newSize > overwritten && start + SECTOR_BYTES > overwritten;
                 if (start < overwritten && !hasAppended && rng.chance(0.5)) {
                     System.arraycopy(stored.getOrDefault(number, ZEROS), offset, page, offset,

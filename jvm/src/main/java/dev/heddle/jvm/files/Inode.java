@@ -2,7 +2,7 @@ package dev.heddle.jvm.files;
 
 import java.nio.file.Path;
 
-/** A file of any type, apart from its names. The machine has one user, who owns all files. */
+/** A file of any type, independent of its names. The machine has one user, who owns all files. */
 public abstract sealed class Inode permits RegularFile, Directory, SymbolicLink, Device {
     /** The bits of {@link #permissions} that apply to the owner. */
     static final int READ = 0400;
@@ -12,12 +12,12 @@ public abstract sealed class Inode permits RegularFile, Directory, SymbolicLink,
     /** The bits that {@code chmod} sets. */
     public int permissions;
 
-    /** The times, in nanoseconds since 1970-01-01T00:00:00Z. Reading a file does not change them. */
+    /** The timestamps, in nanoseconds since 1970-01-01T00:00:00Z. Reading a file does not change them. */
     public long createdNanos;
     public long modifiedNanos;
     public long accessedNanos;
 
-    /** The real file that this file shows, or null if it was created in the simulation. */
+    /** The real file that this file mirrors, or null if it was created in the simulation. */
     Path origin;
 
     /** True if the file may differ from its {@link #origin}. */
@@ -26,16 +26,16 @@ public abstract sealed class Inode permits RegularFile, Directory, SymbolicLink,
     long number;
     int links;
 
-    /** The directory and the name under which the file was entered last. The root has no directory. */
+    /** The directory and name under which the file was last linked. The root has no directory. */
     Directory parent;
     String ownName = "";
 
-    /** Returns a number that no other file of the machine has. */
+    /** Returns a number that is unique among the machine's files. */
     public long number() {
         return number;
     }
 
-    /** Returns the number of names that the file has. */
+    /** Returns the number of hard links to the file. */
     public int links() {
         return links;
     }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The place that a path leads to: a name in a directory.
+ * The location that a path resolves to: a name in a directory.
  *
  * @param inode the file with that name, or null if there is none
  */
@@ -21,9 +21,9 @@ public record Location(Directory directory, String name, Inode inode) {
     private static final int MAX_NAME_BYTES = 255;
 
     /**
-     * Follows a path.
+     * Resolves a path.
      *
-     * @param start the directory at which the path begins, even if it is absolute
+     * @param start the directory from which the path is resolved, even if it is absolute
      * @param follow true if a symbolic link at the end of the path is followed too
      */
     static Location of(Directory root, Directory start, String path, boolean follow) throws ErrnoException {
@@ -66,7 +66,7 @@ public record Location(Directory directory, String name, Inode inode) {
         return inode instanceof Directory own ? own.path() : directory.pathOf(name);
     }
 
-    /** Tells the directory's watchers that the file has changed, unless the file has lost this name. */
+    /** Notifies the directory's watchers that the file has changed, unless the file no longer has this name. */
     public void modified() {
         if (!directory.watchers.isEmpty() && directory.get(name) == inode) {
             directory.tellWatchers(StandardWatchEventKinds.ENTRY_MODIFY, name);
@@ -80,7 +80,7 @@ public record Location(Directory directory, String name, Inode inode) {
         Errno.EACCES.raiseIf(!directory.allows(Inode.WRITE));
     }
 
-    /** Notes an action for the explanation. The template has a {@code %s} for the path. */
+    /** Records an action for the explanation. The template has a {@code %s} for the path. */
     void note(String template) {
         note(path -> Clause.of(template, path));
     }

@@ -6,18 +6,18 @@ import java.util.List;
 
 /**
  * Native memory that holds the mapped pages of one file, each at its position in the file. The operating system
- * provides only the pages that are used.
+ * allocates only the pages that are used.
  *
- * <p>The memory is used again instead of being freed, so that a buffer which outlives its execution cannot abort the
+ * <p>The memory is reused instead of being freed, so that a buffer which outlives its execution cannot crash the
  * JVM.
  */
 public final class MappedMemory {
     private static final long MIN_BYTES = 1L << 28;
 
-    /** The room that is left for a file that grows and is mapped again, as a multiple of its size. */
+    /** The space reserved for a file that grows and is mapped again, as a multiple of its size. */
     private static final int GROWTH = 4;
 
-    /** A real mapping begins at a page. A simulated one begins this many bytes later, and is recognized by that. */
+    /** Real mappings are page-aligned. A simulated mapping is offset by this many bytes, which identifies it. */
     private static final int MARK = 512;
 
     private static final List<MappedMemory> UNUSED = new ArrayList<>();
@@ -31,7 +31,7 @@ public final class MappedMemory {
         this.capacity = capacity;
     }
 
-    /** Returns memory with undefined contents for at least this many bytes. */
+    /** Returns at least this many bytes of uninitialized memory. */
     static synchronized MappedMemory reserve(long bytes) {
         long capacity = Math.max(MIN_BYTES, Long.highestOneBit(bytes) * GROWTH);
         for (int i = 0; i < UNUSED.size(); i++) {

@@ -4,7 +4,7 @@ import dev.heddle.jvm.rewriting.Memory;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
 
-/** Access to native memory by its address. */
+/** Access to native memory by address. */
 public final class NativeBytes {
     private static final long ADDRESS = Memory.offset(Buffer.class, "address");
     private static final long CAPACITY = Memory.offset(Buffer.class, "capacity");
@@ -20,7 +20,7 @@ public final class NativeBytes {
         return buffer.limit(length);
     }
 
-    /** Returns the bytes of a C string, without the final zero. */
+    /** Returns the bytes of a C string, without the terminating null. */
     public static byte[] string(long address) {
         ByteBuffer memory = at(address, Integer.MAX_VALUE);
         int length = 0;

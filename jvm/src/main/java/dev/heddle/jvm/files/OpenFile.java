@@ -9,7 +9,7 @@ import java.util.Iterator;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A file that has been opened, with its position. */
+/** An open file and its position. */
 public final class OpenFile {
     /** The position of the next read or write, in bytes. */
     public long position;
@@ -27,7 +27,7 @@ public final class OpenFile {
         this.options = options;
     }
 
-    /** Returns the place at which the file was opened. */
+    /** Returns the location at which the file was opened. */
     public Location location() {
         return location;
     }
@@ -60,7 +60,7 @@ public final class OpenFile {
         return count;
     }
 
-    /** Writes all remaining bytes of a buffer, and returns their number. */
+    /** Writes all remaining bytes of a buffer, and returns the number written. */
     public int write(long wanted, ByteBuffer from) throws ErrnoException {
         Errno.EBADF.raiseIf(!options.contains(StandardOpenOption.WRITE));
         int count = from.remaining();
@@ -69,7 +69,7 @@ public final class OpenFile {
         return count;
     }
 
-    /** Cuts the file, or extends it with zeros. */
+    /** Truncates the file, or extends it with zeros. */
     public void resize(long size) throws ErrnoException {
         Errno.EINVAL.raiseIf(size < 0 || !options.contains(StandardOpenOption.WRITE));
         change(size == 0 ? "empties %s" : "resizes %s", false, content -> content.resize(size));
@@ -116,7 +116,7 @@ public final class OpenFile {
         return content.memory().address + at;
     }
 
-    /** Returns the next name of a directory, or null after the last. */
+    /** Returns the next entry name in a directory, or null after the last. */
     public String nextName() throws ErrnoException {
         Directory directory = location.asDirectory();
         listing = listing == null ? files.list(directory).iterator() : listing;

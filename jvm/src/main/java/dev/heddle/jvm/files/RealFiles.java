@@ -18,14 +18,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The files of the real machine, as far as they show through. They are only read. Their times and owners are not
- * shown, because these differ between two copies of a project; but see {@link SimulatedFileSystem#isLibrary}.
+ * The real machine's files that are visible in the simulation. They are only ever read. Their timestamps and owners are
+ * hidden, because these differ between two copies of a project; but see {@link SimulatedFileSystem#isLibrary}.
  */
 final class RealFiles {
     private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
     private static final int BUFFER_BYTES = 1 << 16;
 
-    /** The settings of name resolution, which libraries with their own resolver read. All machines have the same. */
+    /**
+     * The name resolution settings, which libraries with their own resolver read. They are the same on all machines.
+     */
     private static final Map<Path, String> REPLACED = Map.of(
             Path.of("/etc/resolv.conf"), "nameserver 10.0.255.53\n", Path.of("/etc/hosts"), "127.0.0.1 localhost\n");
 
@@ -40,7 +42,7 @@ final class RealFiles {
         this.files = files;
     }
 
-    /** Returns a new inode for an entry of a real directory, or null if there is none that can be shown. */
+    /** Returns a new inode for an entry in a real directory, or null if there is no such visible entry. */
     Inode find(Path parent, String name) {
         return read(null, () -> {
             Path path = parent.resolve(name);
@@ -70,14 +72,15 @@ final class RealFiles {
         return directory;
     }
 
-    /** Gives an inode that exists from the beginning its number and its times. */
+    /** Assigns a number and timestamps to a preexisting inode. */
     <T extends Inode> T shown(T inode, Path path, int permissions) {
         inode.origin = path;
         inode.permissions = permissions;
         inode.createdNanos = files.installedNanos;
         inode.modifiedNanos = files.installedNanos;
         inode.accessedNanos = files.installedNanos;
-        // The JDK looks at some files in the first execution only, which must not change the numbers of others.
+        // The JDK looks at some files in the first execution only, which must not change the inode numbers of other
+        // files.
         inode.number = path == null
                 ? files.nextDeviceNumber()
                 : SimulatedFileSystem.shown(path.toString()).chars().asLongStream().reduce(0, Mix64::mix) >>> 1;
@@ -108,7 +111,7 @@ final class RealFiles {
         });
     }
 
-    /** Returns true if a path leads to this real file on the real machine too. */
+    /** Returns true if a path resolves to this real file on the real machine too. */
     boolean leadsTo(String path, Path file) {
         return read(false, () -> Files.isSameFile(Path.of(path), file));
     }

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.files;
 
-/** A file with bytes. The bytes of a real file are read when they are first needed. */
+/** A regular file. The contents of a real file are read when they are first needed. */
 public final class RegularFile extends Inode {
     private final RealFiles real;
     private final long initialSize;

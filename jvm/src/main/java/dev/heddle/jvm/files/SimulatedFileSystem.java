@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The files of one machine in one execution. They survive the end of a process.
+ * The files of one machine in one execution. They outlive its processes.
  *
- * <p>The files of the real machine show through under their real names, and are never changed. The directories
+ * <p>The real machine's files are visible under their real names, and are never changed. The directories
  * {@code /proc} and {@code /sys} describe the real machine, so they are empty.
  */
 public final class SimulatedFileSystem {
@@ -38,9 +38,9 @@ public final class SimulatedFileSystem {
     private static final String JDK = System.getProperty("java.home") + "/";
 
     /**
-     * The surroundings of a file system.
+     * The environment of a file system.
      *
-     * @param faults returns the disk whose faults the running code meets
+     * @param faults returns the disk whose faults affect the running code
      * @param clock the wall clock, in nanoseconds since 1970-01-01T00:00:00Z
      * @param trueClock a clock without skew, in nanoseconds
      * @param outside runs code that has to see the real files
@@ -55,7 +55,7 @@ public final class SimulatedFileSystem {
     final Host host;
     final WriteBack writeBack;
 
-    /** The time that all real files seem to have. */
+    /** The timestamp reported for all real files. */
     final long installedNanos;
 
     private final long seed;
@@ -67,8 +67,8 @@ public final class SimulatedFileSystem {
     private long deviceFiles;
 
     /**
-     * @param seed decides the order of listings
-     * @param installedNanos the time of the files that exist from the beginning
+     * @param seed determines the order of listings
+     * @param installedNanos the timestamp of preexisting files
      */
     public SimulatedFileSystem(Host host, long seed, long installedNanos) {
         this.host = host;
@@ -94,17 +94,17 @@ public final class SimulatedFileSystem {
         return Integer.MAX_VALUE - ++deviceFiles;
     }
 
-    // ---- looking ----
+    // ---- lookup ----
 
-    /** Returns the place of a path; see {@link #locate(Directory, String, boolean)}. */
+    /** Returns the location of a path; see {@link #locate(Directory, String, boolean)}. */
     public Location locate(String path, boolean follow) throws ErrnoException {
         return locate(null, path, follow);
     }
 
     /**
-     * Returns the place of a path.
+     * Returns the location of a path.
      *
-     * @param base the directory at which a relative path begins, or null for the working directory
+     * @param base the directory against which a relative path is resolved, or null for the working directory
      * @param follow true if a symbolic link at the end of the path is followed too
      */
     public Location locate(Directory base, String path, boolean follow) throws ErrnoException {
@@ -116,7 +116,7 @@ public final class SimulatedFileSystem {
     }
 
     /**
-     * Returns true if a path leads to unchanged code: a jar, a class, or a file of the JDK. Such a file is read from
+     * Returns true if a path resolves to unchanged code: a jar, a class, or a JDK file. Such a file is read from
      * the real machine, because the JDK keeps it open for longer than an execution.
      */
     public boolean isLibrary(String path) {
@@ -131,7 +131,9 @@ public final class SimulatedFileSystem {
         }
     }
 
-    /** Returns the names in a directory. As on ext4, their order follows from a hash that differs between machines. */
+    /**
+     * Returns the names in a directory. As on ext4, their order is determined by a hash that differs between machines.
+     */
     public List<String> list(Directory directory) throws ErrnoException {
         Errno.EACCES.raiseIf(!directory.allows(Inode.READ));
         return directory.names().stream()
@@ -165,7 +167,7 @@ public final class SimulatedFileSystem {
         return file;
     }
 
-    /** Opens a device without a name. */
+    /** Opens an unnamed device. */
     public OpenFile openDevice(Device.Source source) {
         return new OpenFile(this, new Location(root, "dev", new Device(source)), Set.of());
     }
@@ -189,7 +191,7 @@ public final class SimulatedFileSystem {
         return inode;
     }
 
-    /** Gives a file another name. */
+    /** Creates a hard link to a file. */
     public void link(Inode inode, Location at) throws ErrnoException {
         Errno.EPERM.raiseIf(inode instanceof Directory && at.inode() == null);
         add(at, inode);
@@ -222,7 +224,7 @@ public final class SimulatedFileSystem {
         }
     }
 
-    /** Moves a file, and replaces the one that has the new name. */
+    /** Moves a file, replacing any file at the destination. */
     public void move(Location from, Location to) throws ErrnoException {
         Inode inode = from.existing();
         Errno.EINVAL.raiseIf(to.directory().isWithin(inode));
@@ -239,7 +241,7 @@ public final class SimulatedFileSystem {
         }
     }
 
-    /** Takes one name from a file and gives it another, atomically. Either name may be null. */
+    /** Atomically removes one of a file's names and adds another. Either name may be null. */
     private void changeNames(Location from, Location to, Inode inode) {
         List<Location> places = Stream.of(from, to).filter(Objects::nonNull).toList();
         List<Inode> concerned = new ArrayList<>(List.of(inode));
@@ -307,12 +309,12 @@ public final class SimulatedFileSystem {
         host.disk().done(DiskPoint.Operation.SYNC);
     }
 
-    /** Ends the mappings of a process that has been killed. Their pages reach the disk like written ones. */
+    /** Removes the mappings of a killed process. Their pages reach the disk like ordinary writes. */
     public void unmapAll() {
         mappedFiles.stream().filter(Objects::nonNull).forEach(file -> file.content().unmap());
     }
 
-    /** Loses some of the changes that were not forced. Returns a line for each file that is affected. */
+    /** Loses some of the changes that were not forced. Returns a line for each affected file. */
     public List<String> losePower(long draw) {
         return writeBack.losePower(draw);
     }
@@ -322,7 +324,7 @@ public final class SimulatedFileSystem {
         return path.startsWith(WORKING_DIRECTORY + "/") ? path.substring(WORKING_DIRECTORY.length() + 1) : path;
     }
 
-    /** Gives back the native memory. The file system must not be used any more. */
+    /** Releases the native memory. The file system must not be used afterwards. */
     public void discard() {
         MappedMemory.release(memories);
     }

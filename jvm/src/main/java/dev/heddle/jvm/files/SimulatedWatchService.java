@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** A watch service that reports changes at once, like that of Linux. */
+/** A watch service that reports changes immediately, as on Linux. */
 public final class SimulatedWatchService implements WatchService {
     /** The number of events at which a key reports an overflow instead, as in the JDK. */
     private static final int MAX_EVENTS = 512;
@@ -31,7 +31,7 @@ public final class SimulatedWatchService implements WatchService {
         this.waiting = waiting;
     }
 
-    /** Watches a directory, or changes the kinds of events if it is watched already. */
+    /** Watches a directory, or changes the event kinds if it is already watched. */
     public WatchKey register(Path path, Directory directory, List<WatchEvent.Kind<?>> kinds) {
         requireOpen();
         Key key = keys.stream().filter(known -> known.directory == directory).findFirst()

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.files;
 
-/** A file that stands for another path. */
+/** A file that points to another path. */
 public final class SymbolicLink extends Inode {
     public final String target;
 

@@ -15,22 +15,22 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The changes of a file system that have not reached the disk. Changes of names reach it in their order, as in a
- * journal. The data of each file reaches it independently.
+ * The file system changes that have not reached the disk. Name changes reach it in order, as in a
+ * journal. Each file's data reaches it independently.
  */
 final class WriteBack {
-    /** The age at which a change is on the disk although nobody has forced it. Linux needs about half this time. */
+    /** The age at which a change reaches the disk without being forced. Linux takes about half as long. */
     private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /**
-     * A change of names.
+     * A name change.
      *
      * @param concerned the file and its directories; forcing any of them makes the change durable
      * @param from the name that was removed, with its former file, or null
      * @param to the name that was added, with its former file, or null
      */
     private record NameChange(long nanos, List<Inode> concerned, Location from, Location to) {
-        /** Undoes the change, and records that under the paths of the file. */
+        /** Undoes the change, and records the loss under the file's paths. */
         void undo(Map<String, String> losses) {
             for (Location place : Stream.of(from, to).filter(Objects::nonNull).toList()) {
                 place.directory().set(place.name(), place.inode());
@@ -50,7 +50,7 @@ final class WriteBack {
     private final LongSupplier clock;
     private final Deque<NameChange> journal = new ArrayDeque<>();
 
-    /** The files with unforced data by their numbers, the oldest change first. */
+    /** The files with unforced data, by inode number, oldest change first. */
     private final Map<Long, DirtyFile> dirty = new LinkedHashMap<>();
 
     private record DirtyFile(long sinceNanos, RegularFile file) {
@@ -74,7 +74,7 @@ final class WriteBack {
         dirty.computeIfAbsent(file.number, number -> new DirtyFile(clock.getAsLong(), file));
     }
 
-    /** Makes the data of a file durable, and all changes of names up to the last one that concerns it. */
+    /** Makes a file's data durable, along with all name changes up to the last one that affects the file. */
     void force(Inode inode) {
         while (journal.stream().anyMatch(change -> change.concerned.contains(inode))) {
             NameChange oldest;
@@ -90,7 +90,7 @@ final class WriteBack {
         }
     }
 
-    /** Writes old changes to the disk. Mapped files are left out, because the age of their changes is unknown. */
+    /** Writes old changes to the disk. Mapped files are skipped, because the age of their changes is unknown. */
     private void expire() {
         long oldNanos = clock.getAsLong() - EXPIRY_NANOS;
         while (!journal.isEmpty() && journal.element().nanos < oldNanos) {
@@ -107,7 +107,7 @@ final class WriteBack {
         }
     }
 
-    /** Loses some of the changes. Returns a line for each file that is affected, in the order of their paths. */
+    /** Loses some of the changes. Returns a line for each affected file, sorted by path. */
     List<String> losePower(long seed) {
         expire();
         Map<String, String> losses = new TreeMap<>();

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The interceptions that keep simulated archives out of the JDK's caches of open archives. A later process would
- * otherwise get a descriptor that has been closed, or the file of another machine.
+ * otherwise get a closed descriptor, or another machine's file.
  */
 public final class ArchiveCalls {
     private static final long FILE = Memory.offset(Unix.type("java.util.zip.ZipFile$Source$Key"), "file");
@@ -34,7 +34,7 @@ public final class ArchiveCalls {
             try {
                 jar.setUseCaches(false);
             } catch (IllegalStateException connected) {
-                // The archive has been opened already.
+                // The archive is already open.
             }
         }
     }

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The system calls by which {@code java.nio.file} reads and sets the attributes of files. */
+/** The system calls through which {@code java.nio.file} reads and sets file attributes. */
 public final class AttributeCalls {
     private static final String CALL = PathCalls.CALL;
     private static final int NO_DIRECTORY = PathCalls.NO_DIRECTORY;
     private static final int NO_FOLLOW = Unix.constant("AT_SYMLINK_NOFOLLOW", 0);
 
-    /** The number of the only user, and of the only group. */
+    /** The id of the only user and the only group. */
     private static final int OWNER = 1000;
 
     private static final int BLOCK_BYTES = 4096;

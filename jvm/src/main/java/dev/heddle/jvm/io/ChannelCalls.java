@@ -20,17 +20,17 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The system calls behind {@link FileChannel} and {@link java.nio.MappedByteBuffer}. */
 public final class ChannelCalls {
-    /** The result by which a shortcut of the kernel tells the JDK to copy the bytes itself. */
+    /** The result with which a kernel fast path tells the JDK to copy the bytes itself. */
     static final int UNSUPPORTED_CASE = -6;
 
-    /** The class of these methods up to Java 19, and from Java 20 on. */
+    /** The class that declares these methods up to Java 19, and from Java 20 on. */
     private static final String OLD = "sun.nio.ch.FileDispatcherImpl.";
     private static final String NEW = "|sun.nio.ch.UnixFileDispatcherImpl.";
 
     private static final String CHANNEL = "sun.nio.ch.FileChannelImpl.";
     private static final String MAPPING = "java.nio.MappedMemoryUtils.";
 
-    /** The modes of a mapping, by the JDK's numbers for them. */
+    /** The mapping modes, indexed by their JDK constants. */
     private static final List<FileChannel.MapMode> MODES =
             List.of(FileChannel.MapMode.READ_ONLY, FileChannel.MapMode.READ_WRITE, FileChannel.MapMode.PRIVATE);
 
@@ -172,7 +172,7 @@ public final class ChannelCalls {
         return isSimulated((FileDescriptor) (first instanceof FileDescriptor ? first : second));
     }
 
-    /** Fills a key of the table of locks. Newer JDKs pass the descriptor and an array instead of the key. */
+    /** Fills in a lock table key. Newer JDKs pass the descriptor and an array instead of the key. */
     @Intercept.Native(value = "sun.nio.ch.FileKey.init", when = "identifiesSimulated")
     public static void identify(Object first, Object second) throws IOException {
         FileDescriptor descriptor = (FileDescriptor) (first instanceof FileDescriptor ? first : second);

@@ -22,13 +22,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The descriptors of simulated files. Their numbers lie above those of the operating system, so a native method that
+ * The descriptors of simulated files. Their numbers are higher than the operating system's, so a native method that
  * is not intercepted fails instead of reaching a real file.
  */
 public final class Descriptors {
     /**
-     * The first number. The devices come first. Their descriptors are never closed, because the JDK keeps its source of
-     * random numbers open for all executions.
+     * The lowest descriptor number. The devices come first. Their descriptors are never closed, because the JDK keeps
+     * its source of random numbers open for all executions.
      */
     private static final int FIRST = 1 << 30;
     private static final int FIRST_OF_FILES = FIRST + Device.Source.values().length;
@@ -61,7 +61,7 @@ public final class Descriptors {
         return carrier.fileOwner().machine().files();
     }
 
-    /** Ends the code of a node that has crashed in an earlier operation. */
+    /** Terminates the code of a node that crashed in an earlier operation. */
     private static void requireAlive() {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && !thread.process().isAlive()) {
@@ -140,7 +140,7 @@ public final class Descriptors {
         }
     }
 
-    /** Writes all remaining bytes of a buffer, and returns their number. */
+    /** Writes all remaining bytes of a buffer, and returns the number written. */
     static int write(int number, ByteBuffer from) throws ErrnoException {
         return isDevice(number) ? from.remaining() : file(number).write(from);
     }

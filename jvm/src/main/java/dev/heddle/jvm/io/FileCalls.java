@@ -16,17 +16,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** The native methods behind {@link File}. Most of them report a failure by their result. */
+/** The native methods behind {@link File}. Most of them report failure through their return value. */
 public final class FileCalls {
     private static final String ANY = "java.io.FileSystem.";
     private static final String UNIX = "java.io.UnixFileSystem.";
 
-    /** The bits of the result of {@link #attributes}. */
+    /** The bits in the result of {@link #attributes}. */
     private static final int EXISTS = 1;
     private static final int REGULAR = 2;
     private static final int DIRECTORY = 4;
 
-    /** The distance between the permissions of others and those of the owner, in bits. */
+    /** The shift, in bits, between the permissions for others and those for the owner. */
     static final int OWNER_SHIFT = 6;
 
     private static final int SPACE_TOTAL = 0;
@@ -69,7 +69,7 @@ public final class FileCalls {
         return Unix.errorOf(command) == 0;
     }
 
-    // ---- looking ----
+    // ---- lookup ----
 
     @Intercept.Native(value = UNIX + "getBooleanAttributes0", when = "readsSimulated")
     public static int attributes(Object system, File file) {
@@ -108,7 +108,7 @@ public final class FileCalls {
         return kind == SPACE_TOTAL ? SimulatedFileSystem.TOTAL_BYTES : Descriptors.files().freeBytes();
     }
 
-    /** Resolves the longest part of an absolute path that exists, and appends the rest. */
+    /** Resolves the longest existing prefix of an absolute path, and appends the rest. */
     @Intercept.Native(value = UNIX + "canonicalize0", when = "usesFiles")
     public static String canonicalize(Object system, String path) {
         for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
@@ -121,7 +121,7 @@ public final class FileCalls {
         return Path.of(path).normalize().toString();
     }
 
-    // ---- changing ----
+    // ---- modification ----
 
     @Intercept.Native(value = ANY + "createFileExclusively", when = "usesFiles")
     public static boolean create(Object system, String path) throws IOException {

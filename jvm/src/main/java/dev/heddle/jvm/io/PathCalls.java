@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The system calls by which {@code java.nio.file} opens, names and lists files. A path is the address of a string. */
+/**
+ * The system calls through which {@code java.nio.file} opens, names and lists files. A path is the address of a string.
+ */
 public final class PathCalls {
     static final String CALL = "sun.nio.fs.UnixNativeDispatcher.";
 
@@ -55,7 +57,7 @@ public final class PathCalls {
     /**
      * Returns the location of a path.
      *
-     * @param directory the descriptor of the directory at which a relative path begins, or a negative number
+     * @param directory the descriptor of the directory against which a relative path is resolved, or a negative number
      */
     static Location locate(int directory, long path, boolean follow) throws ErrnoException {
         Directory base = isSimulated(directory) ? Descriptors.file(directory).location().asDirectory() : null;
@@ -66,7 +68,10 @@ public final class PathCalls {
         return locate(NO_DIRECTORY, path, false);
     }
 
-    /** Returns the text of an error. The JDK's method ignores its argument, and describes the last real error. */
+    /**
+     * Returns the message for an error number. The JDK's method ignores its argument, and describes the last real
+     * error.
+     */
     @Intercept.Native(value = CALL + "strerror", when = "usesFiles")
     public static byte[] errorText(int number) {
         return Unix.bytes(Stream.of(Errno.values()).filter(errno -> Unix.number(errno) == number)
@@ -212,7 +217,7 @@ public final class PathCalls {
         });
     }
 
-    /** Fails with {@code ENOTSUP} for special files, extended attributes, and the shortcuts of macOS. */
+    /** Fails with {@code ENOTSUP} for special files, extended attributes, and macOS fast paths. */
     @Intercept.Native(value = {CALL + "mknod0", CALL + "fsetxattr0", CALL + "fremovexattr0",
         "sun.nio.fs.BsdNativeDispatcher.setattrlist0?", "sun.nio.fs.BsdNativeDispatcher.fsetattrlist0?"},
             when = "usesFiles")

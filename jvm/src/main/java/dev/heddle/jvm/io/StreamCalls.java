@@ -35,7 +35,7 @@ public final class StreamCalls {
     private static final String OUT = "java.io.FileOutputStream.";
     private static final String RANDOM = "java.io.RandomAccessFile.";
 
-    /** The bits of the mode of a {@link RandomAccessFile}. */
+    /** The mode bits of a {@link RandomAccessFile}. */
     private static final int READ_WRITE = 2;
     private static final int SYNCHRONOUS = 4 | 8;
 

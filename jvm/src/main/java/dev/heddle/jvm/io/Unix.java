@@ -16,7 +16,7 @@ import java.lang.reflect.Field;
 import java.nio.charset.Charset;
 import java.util.stream.Stream;
 
-/** The constants, exceptions and native methods of the JDK for Linux and macOS. */
+/** The JDK's constants, exceptions and native methods for Linux and macOS. */
 final class Unix {
     private static final Charset NAMES = Charset.forName(System.getProperty("sun.jnu.encoding"));
     private static final Class<?> CONSTANTS = type("sun.nio.fs.UnixConstants");
@@ -45,7 +45,7 @@ final class Unix {
         }
     }
 
-    /** Returns a constant of the operating system, such as {@code O_CREAT}, or {@code ifUnknown}. */
+    /** Returns an operating system constant, such as {@code O_CREAT}, or {@code ifUnknown}. */
     static int constant(String name, int ifUnknown) {
         try {
             Field field = CONSTANTS.getDeclaredField(name);
@@ -56,7 +56,7 @@ final class Unix {
         }
     }
 
-    /** Returns a static method of the JDK. Calls through the handle are not intercepted. */
+    /** Returns a static JDK method. Calls through the handle are not intercepted. */
     static MethodHandle method(String owner, String name, MethodType signature) {
         try {
             Class<?> type = type(owner);
@@ -74,7 +74,7 @@ final class Unix {
         return text == null ? null : text.getBytes(NAMES);
     }
 
-    /** Runs an operation of {@code java.nio.file}. Throws the JDK's {@code UnixException} if it fails. */
+    /** Runs a {@code java.nio.file} operation. Throws the JDK's {@code UnixException} if it fails. */
     static <T> T ask(Query<T> query) throws Exception {
         try {
             return query.run();
@@ -107,7 +107,7 @@ final class Unix {
         return ERROR_NUMBERS[errno.ordinal()];
     }
 
-    /** Runs an operation of a stream or channel. */
+    /** Runs a stream or channel operation. */
     static <T> T transfer(Query<T> query) throws IOException {
         try {
             return query.run();

@@ -1,5 +1,5 @@
 /**
- * The interceptions of the JDK's native methods for files. They stand for the system calls of Linux, so the JDK's own
- * code checks arguments and chooses exceptions, however an application reaches it.
+ * The interceptions of the JDK's native file methods. They take the place of Linux system calls, so the JDK's own
+ * code checks arguments and chooses exceptions, no matter how an application reaches it.
  */
 package dev.heddle.jvm.io;

@@ -26,8 +26,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 /**
  * The flags that record which branches of a loader's classes have run. All processes and workers share them.
  *
- * <p>JaCoCo chooses the places, so that its tools can read the result. Its own runtime is not used, because that adds
- * members to classes, and writes a flag on each pass, which makes the cores fight for the cache line.
+ * <p>JaCoCo chooses the probe locations, so that its tools can read the result. Its own runtime is not used, because it
+ * adds members to classes, and writes a flag on each pass, which makes the cores contend for the cache line.
  */
 public final class BranchProbes implements Opcodes {
 
@@ -49,7 +49,10 @@ public final class BranchProbes implements Opcodes {
         return OF_CLASS.get(type)[0];
     }
 
-    /** Returns the flags of a class. Called at the beginning of each method of a class before Java 11. */
+    /**
+     * Returns the flags of a class. Called at the beginning of each method in classes compiled for versions before Java
+     * 11.
+     */
     public static boolean[] flags(Class<?> type, int count) {
         boolean[][] holder = OF_CLASS.get(type);
         if (holder[0] == null) {
@@ -73,7 +76,7 @@ public final class BranchProbes implements Opcodes {
         }
     }
 
-    /** Returns a class with probes, or the original if the compiler has generated it or it cannot take them. */
+    /** Returns a class with probes, or the original if it is compiler-generated or cannot be instrumented. */
     public static byte[] addTo(byte[] original) {
         try {
             ClassReader reader = InstrSupport.classReaderFor(original);
@@ -81,7 +84,8 @@ public final class BranchProbes implements Opcodes {
                 return original;
             }
             int version = InstrSupport.getMajorVersion(reader);
-            // JaCoCo and the tree API both keep their data in labels, so the class has to pass through bytes.
+            // JaCoCo and the tree API both keep their data in labels, so the class has to be written out and parsed
+            // again.
             ClassWriter probed = new ClassWriter(0);
             Lookups lookups = new Lookups();
             ClassInstrumenter instrumenter = new ClassInstrumenter(lookups, probed);
@@ -97,13 +101,13 @@ public final class BranchProbes implements Opcodes {
             type.accept(writer);
             return writer.toByteArray();
         } catch (RuntimeException | AssertionError unfit) {
-            // The class is too large or too old, or has probes already. The rewriter reports one that is invalid.
+            // The class is too large or too old, or already has probes. The rewriter reports invalid classes.
             return original;
         }
     }
 
     /**
-     * The strategy that begins each method with the store of its flags. Their lookup is added later, when their number
+     * The strategy that stores the flags at the start of each method. Their lookup is added later, once their number
      * is known.
      */
     private static final class Lookups implements IProbeArrayStrategy {
@@ -138,7 +142,7 @@ public final class BranchProbes implements Opcodes {
         return code;
     }
 
-    /** Adds the lookup, and turns each {@code flags[probe] = true} into a call of {@link #reach}. */
+    /** Adds the lookup, and turns each {@code flags[probe] = true} into a call to {@link #reach}. */
     private static void link(MethodNode method, InsnList lookup) {
         AbstractInsnNode[] code = method.instructions.toArray();
         int variable = -1;

@@ -41,10 +41,10 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The analysis that turns the flags of {@link BranchProbes} into the coverage of source files. */
+/** The analysis that turns the flags of {@link BranchProbes} into source file coverage. */
 public final class LineAnalysis {
 
-    /** The names and the results of the methods that handle messages or requests. */
+    /** The names and return types of methods that handle messages or requests. */
     private static final Pattern HANDLER_NAME = Pattern.compile("(on|handle|receive)([A-Z].*)?|applyOrElse");
     private static final Pattern HANDLER_RESULT =
             Pattern.compile("\\(.+\\)L.*/(Behavior|\\w*Effect|Route|FSM\\$State);");
@@ -57,7 +57,7 @@ public final class LineAnalysis {
     /**
      * Adds a class.
      *
-     * @param name the name with slashes
+     * @param name the internal name
      * @param flags null if the class has not run
      */
     public void add(String name, byte[] original, boolean[] flags) {
@@ -131,7 +131,7 @@ public final class LineAnalysis {
                 .flatMap(method -> unreached(type, code, method, registered.contains(code.name)).stream()));
     }
 
-    /** Returns the runs of lines in a method that never ran. */
+    /** Returns the line ranges in a method that never ran. */
     private static List<Block> unreached(
             ClassNode type, MethodNode method, ISourceNode coverage, boolean registered) {
         SortedMap<Integer, Reach> lines = lines(coverage);
@@ -167,7 +167,7 @@ public final class LineAnalysis {
         return blocks;
     }
 
-    /** Returns true for a line with a whole case of Scala, of which only the test has run. */
+    /** Returns true for a one-line Scala case clause whose pattern was tested but never matched. */
     private static boolean neverMatched(ILine line) {
         return line.getBranchCounter().getCoveredCount() == 1
                 && line.getInstructionCounter().getMissedCount() > line.getInstructionCounter().getCoveredCount();

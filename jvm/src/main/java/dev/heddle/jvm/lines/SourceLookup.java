@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The search for source files in the places where builds keep them. */
+/** A lookup for source files in the usual build layouts. */
 public final class SourceLookup {
 
     /** The number of directories between a module and its classes, as in Gradle's {@code build/classes/java/main}. */
@@ -26,7 +26,7 @@ public final class SourceLookup {
     /**
      * Returns the lines of a source file with its secrets masked, or none if it cannot be found or read.
      *
-     * @param classes the directory or jar with its classes
+     * @param classes the directory or jar that contains its classes
      * @param path the package and the name, such as {@code com/example/Cart.java}
      */
     public static List<String> read(Path classes, String path) {

@@ -1,2 +1,2 @@
-/** The lines of the application that have run, measured with the probes of JaCoCo. */
+/** The application's line coverage, measured with JaCoCo probes. */
 package dev.heddle.jvm.lines;

@@ -20,8 +20,8 @@ public final class ClockCalls {
     }
 
     /**
-     * Reads the clock without counting a poll for {@code Spinning}. The JDK makes some of its readings only until its
-     * caches are filled, so counting them would make executions differ.
+     * Reads the clock without counting a poll for {@code Spinning}. The JDK performs some of its clock reads only until
+     * its caches are filled, so counting them would make executions differ.
      */
     @Intercept.Call(value = "java.lang.System.nanoTime", by = Intercept.Callers.JDK)
     public static long nanoTime() {
@@ -43,7 +43,7 @@ public final class ClockCalls {
         return carrier == null ? System.currentTimeMillis() : TimeUnit.NANOSECONDS.toMillis(wallNanos(carrier));
     }
 
-    /** Returns the simulated time. All classes of {@code java.time} read the system clock through this method. */
+    /** Returns the simulated time. All {@code java.time} classes read the system clock through this method. */
     @Intercept.Body("java.time.Clock.currentInstant")
     public static Instant currentInstant() {
         poll();

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The garbage collector as one process sees it: weak references are cleared and cleaners run only in a call of
- * {@link System#gc}. Until then, this class keeps their objects alive, because the moments of real collections cannot
- * be repeated.
+ * The garbage collector as one process sees it: weak references are cleared and cleaners run only during a call to
+ * {@link System#gc}. Until then, this class keeps their objects alive, because the timing of real collections is not
+ * reproducible.
  */
 final class Collector {
-    /** The threads that wait for a reference queue. */
+    /** The threads waiting on a reference queue. */
     final WaitingThreads waiting = new WaitingThreads();
 
     private List<Watched> watched = new ArrayList<>();
@@ -60,7 +60,7 @@ final class Collector {
                 try {
                     one.cleaner.run();
                 } catch (RuntimeException | AssertionError ignored) {
-                    // The JDK's cleaner ignores them too.
+                    // The JDK's cleaner ignores exceptions too.
                 }
             }
         }

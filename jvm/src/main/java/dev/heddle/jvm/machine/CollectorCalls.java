@@ -19,7 +19,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class CollectorCalls {
     private CollectorCalls() {}
 
-    /** The holder of the one cleaner that all processes get, because each new cleaner would start a real thread. */
+    /**
+     * The holder of the single cleaner that all processes share, because each new cleaner would start a real thread.
+     */
     private static final class Idle {
         static final Cleaner CLEANER = Cleaner.create();
     }

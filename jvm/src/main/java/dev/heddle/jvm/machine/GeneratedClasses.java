@@ -19,9 +19,9 @@ import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.MethodTooLargeException;
 
 /**
- * The classes that libraries such as Guice generate while they run. Each process generates them again, under the same
- * names, but a class loader accepts a name only once. So a later process gets the class that the first process has
- * defined. It is rewritten like a class of a library, so each process has its own static fields.
+ * The classes that libraries such as Guice generate at run time. Each process generates them again, under the same
+ * names, but a class loader accepts a name only once. So a later process gets the class that the first process defined.
+ * It is rewritten like a library class, so each process has its own static fields.
  */
 public final class GeneratedClasses {
     private static final Map<ClassLoader, Map<ByteBuffer, Reference<Class<?>>>> DEFINED = new WeakHashMap<>();

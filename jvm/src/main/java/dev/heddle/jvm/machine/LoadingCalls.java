@@ -25,7 +25,7 @@ public final class LoadingCalls {
     private LoadingCalls() {}
 
     public static boolean loadsOutside(ClassLoader loader) {
-        // A build tool such as sbt has Heddle in a loader of its own kind.
+        // A build tool such as sbt loads Heddle with a custom class loader.
         return Carrier.current() != null
                 && (loader.getClass().getClassLoader() == null || loader == LoadingCalls.class.getClassLoader());
     }
@@ -42,7 +42,7 @@ public final class LoadingCalls {
                 : Carrier.current().loadOutside(loader, name);
     }
 
-    /** Registers a loader for the rewriting of its classes if the application has created that loader. */
+    /** Registers a loader for class rewriting if the application created it. */
     static void watch(ClassLoader loader) {
         ClassLoader known = Carrier.current().process().loader();
         while (known != null && known != loader) {
@@ -54,7 +54,7 @@ public final class LoadingCalls {
     }
 
     /**
-     * Returns true if the classpath under test has the same bytes for a class as a loader of the application. Plugin
+     * Returns true if the classpath under test has the same bytes for a class as an application-created loader. Plugin
      * systems load Akka through such a loader. If that loader defined the class, it would not be woven, and each
      * process would have to load it again.
      */
@@ -87,7 +87,7 @@ public final class LoadingCalls {
         return SimulatedProcess.current().loader().loadClass(name);
     }
 
-    /** Returns true if code under test asks for the system class loader, itself or through a loader of the JDK. */
+    /** Returns true if code under test asks for the system class loader, directly or through a JDK loader. */
     public static boolean asksForClassPath() {
         return Carrier.current() != null && SimulatedJvm.outside(() -> StackWalker
                 .getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
@@ -102,7 +102,7 @@ public final class LoadingCalls {
                 || type.getName().equals("java.security.AccessController"));
     }
 
-    /** Returns the loader of the classpath under test, which a real deployment has as its system class loader. */
+    /** Returns the loader of the classpath under test, which would be the system class loader in a real deployment. */
     @Intercept.Body(value = "java.lang.ClassLoader.getSystemClassLoader", when = "asksForClassPath")
     public static ClassLoader systemLoader() {
         return SimulatedProcess.current().loader();

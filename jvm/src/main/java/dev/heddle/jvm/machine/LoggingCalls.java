@@ -39,7 +39,9 @@ public final class LoggingCalls {
         return SettingCalls.own("log manager", real, OwnManager::new) instanceof OwnManager own ? own.get() : real;
     }
 
-    /** Creates the manager that the process's system property names. Like the JDK, falls back to the ordinary one. */
+    /**
+     * Creates the manager that the process's system property names. Like the JDK, falls back to the default manager.
+     */
     private static LogManager newManager() {
         String name = System.getProperty("java.util.logging.manager");
         if (name != null) {
@@ -79,7 +81,9 @@ public final class LoggingCalls {
         });
     }
 
-    /** Keeps a logger and its level from the real collector. The manager itself has only a weak reference. */
+    /**
+     * Protects a logger and its level from the real garbage collector. The manager itself holds only a weak reference.
+     */
     @Intercept.BeforeBody("java.util.logging.LogManager.addLogger")
     public static void beforeAdding(Object manager, Object logger) {
         CollectorCalls.beforeReference(logger);
@@ -102,7 +106,7 @@ public final class LoggingCalls {
                 && (module.getClassLoader() == null || module.getClassLoader() == ClassLoader.getPlatformClassLoader());
     }
 
-    /** Returns a logger of the real manager, because the JDK keeps its loggers in fields that all processes share. */
+    /** Returns a logger from the real manager, because the JDK keeps its loggers in fields that all processes share. */
     @Intercept.Body(value = FINDER + ".getLogger", when = "isForJdk")
     public static Object loggerOfJdk(Object finder, String name, Module module) {
         return SimulatedJvm.outside(() -> ((System.LoggerFinder) finder).getLogger(name, module));

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The figures that a JVM reports about itself and its machine. They follow from the seed. */
+/** The metrics that a JVM reports about itself and its machine. They are derived from the seed. */
 public final class MetricCalls {
     private static final String RUNTIME = "sun.management.RuntimeImpl.";
     private static final String SYSTEM = "com.sun.management.internal.OperatingSystemImpl.";
@@ -89,7 +89,7 @@ public final class MetricCalls {
         return TimeUnit.NANOSECONDS.toMillis(process().uptimeNanos());
     }
 
-    /** Returns no options, collectors and memory pools, because they depend on how Heddle's own JVM was started. */
+    /** Returns no options, collectors or memory pools, because they depend on how Heddle's own JVM was started. */
     @Intercept.Body({RUNTIME + "getInputArguments?", FACTORY + "getGarbageCollectorMXBeans?",
         FACTORY + "getMemoryPoolMXBeans?", FACTORY + "getMemoryManagerMXBeans?"})
     public static Object none() {
@@ -136,7 +136,7 @@ public final class MetricCalls {
         return SimulatedMachine.PROCESSORS;
     }
 
-    /** Returns the share of time in which the processors are busy: between 5% and 30%, by machine. */
+    /** Returns the fraction of time that the processors are busy: between 5% and 30%, depending on the machine. */
     @Intercept.Body({SYSTEM + "getCpuLoad?", SYSTEM + "getProcessCpuLoad?"})
     public static double cpuLoad() {
         return (5 + Math.floorMod(process().machine().seed(), 26)) / 100.0;

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The JDK's cache of host names, for one process and in simulated time. It reads its settings at the first lookup. */
+/** The JDK's host name cache, for one process and in simulated time. It reads its settings at the first lookup. */
 final class NameCache {
     private static final int DEFAULT_SECONDS = 30;
 
@@ -27,7 +27,7 @@ final class NameCache {
         this.process = process;
     }
 
-    /** Returns the time for which entries are kept. A negative time means for ever. */
+    /** Returns how long entries are kept. A negative value means forever. */
     private static long seconds(String securityProperty, String systemProperty, int unset) {
         return Stream.of(Security.getProperty(securityProperty), System.getProperty(systemProperty))
                 .filter(Objects::nonNull).map(String::strip).filter(value -> value.matches("-?[0-9]{1,9}"))
@@ -45,7 +45,7 @@ final class NameCache {
         waitUninterruptibly(lookup.nanos());
         InetAddress address = lookup.address();
         long seconds = address == null ? negativeSeconds : positiveSeconds;
-        // A node may claim a name later, which a real deployment would have from the beginning.
+        // A node may claim a name later that would exist from the start in a real deployment.
         if (address != null || lookup.failed()) {
             entries.put(name, new Entry(lookup,
                     seconds < 0 ? Long.MAX_VALUE : process.uptimeNanos() + TimeUnit.SECONDS.toNanos(seconds)));

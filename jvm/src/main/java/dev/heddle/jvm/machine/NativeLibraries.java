@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
-/** The interceptions that refuse native code, unless the system property {@value #ALLOWED} names its library. */
+/** The interceptions that block native code, unless the system property {@value #ALLOWED} names its library. */
 public final class NativeLibraries {
-    /** Parts of the file names of libraries that only compute, separated by commas. */
+    /** Comma-separated file name fragments of libraries that do pure computation. */
     private static final String ALLOWED = "heddle.allowNative";
 
     /** The libraries that each class loader has loaded. Later processes use the same copy. */
@@ -28,7 +28,7 @@ public final class NativeLibraries {
 
     private NativeLibraries() {}
 
-    /** Returns true unless the JDK loads a part of itself, or the scenario's own code loads a library. */
+    /** Returns true unless the JDK is loading part of itself, or the scenario's own code is loading a library. */
     public static boolean isOfApplication(Runtime runtime, Class<?> caller) {
         ClassLoader loader = caller.getClassLoader();
         return loader != null && loader != ClassLoader.getPlatformClassLoader() && (Descriptors.usesFiles()

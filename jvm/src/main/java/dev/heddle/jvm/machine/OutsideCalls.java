@@ -15,7 +15,7 @@ import java.io.InputStream;
 import java.rmi.RemoteException;
 import java.util.concurrent.locks.LockSupport;
 
-/** Calls that reach beyond the simulation. They are refused, or answered without looking outside. */
+/** Calls that reach beyond the simulation. They are blocked, or handled within the simulation. */
 public final class OutsideCalls {
     private static final String SAME_PROCESS = "remove the call: Heddle runs in the same process";
 
@@ -42,8 +42,8 @@ public final class OutsideCalls {
     }
 
     /**
-     * Blocks a node that is a process forever, because its standard input stays empty. Refuses the read of any other
-     * node.
+     * Suspends a process node forever, because its standard input stays empty. On any other node, the read is a blocked
+     * call.
      */
     private static void beforeInput() {
         if (ThreadCalls.runsNode() && !SimulatedProcess.current().hasPeers()) {
@@ -57,7 +57,7 @@ public final class OutsideCalls {
     }
 
     /**
-     * Refuses to start a program for a process. The scenario's own code and shared initializers may start one, because
+     * Blocks a process from starting a program. The scenario's own code and shared initializers may start one, because
      * tools such as Mockito do so when they are first used.
      */
     @Intercept.BeforeBody("java.lang.ProcessImpl.start")
@@ -68,7 +68,9 @@ public final class OutsideCalls {
         }
     }
 
-    /** Refuses the ways in which the JDK runs native code, or reaches the desktop, a device or another JVM. */
+    /**
+     * Blocks the entry points through which the JDK runs native code, or reaches the desktop, a device or another JVM.
+     */
     @Intercept.BeforeBody({"jdk.internal.foreign.abi.AbstractLinker.downcallHandle?",
         "jdk.internal.foreign.SystemLookup.getInstance?",
         "jdk.jfr.FlightRecorder.getFlightRecorder?", "java.util.prefs.Preferences.userRoot?",
@@ -87,7 +89,7 @@ public final class OutsideCalls {
         }
     }
 
-    /** Refuses RMI, whose threads, connections and table of objects all processes would share. */
+    /** Blocks RMI, whose threads, connections and object table all processes would share. */
     @Intercept.BeforeBody({"sun.rmi.transport.LiveRef.exportObject?", "sun.rmi.transport.LiveRef.getChannel?"})
     public static void beforeRemoteObject() throws IOException {
         if (ThreadCalls.runsNode()) {
@@ -101,7 +103,7 @@ public final class OutsideCalls {
         return null;
     }
 
-    /** Ignores the handler, because it would get the signals of Heddle's own process. */
+    /** Ignores the handler, because it would receive signals sent to Heddle's own process. */
     @Intercept.Body(value = "jdk.internal.misc.Signal.handle", when = "runsNode")
     public static Object handleSignal() {
         return null;
@@ -133,8 +135,8 @@ public final class OutsideCalls {
     }
 
     /**
-     * Refuses to end the JVM outside of a simulation. Code under test also runs there, for example when a report calls
-     * {@code toString}.
+     * Blocks attempts to exit the JVM outside of a simulation. Code under test also runs there, for example when a
+     * report calls {@code toString}.
      */
     @Intercept.BeforeCall(value = {"java.lang.System.exit", "java.lang.Runtime.exit", "java.lang.Runtime.halt",
         "java.lang.System.setSecurityManager"}, by = Intercept.Callers.CODE_UNDER_TEST)
@@ -154,7 +156,7 @@ public final class OutsideCalls {
         return hooks().remove(hook);
     }
 
-    /** Returns the hooks of the calling process. Those of code that belongs to no process never run. */
+    /** Returns the hooks of the calling process. Hooks registered outside any process never run. */
     private static ShutdownHooks hooks() {
         Carrier carrier = Carrier.current();
         carrier.dependsOnProcess();

@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The random generators. In a simulation, those without a seed draw from the generator of the running node. */
+/** The random generators. In a simulation, unseeded ones draw from the running node's generator. */
 public final class RandomCalls {
     private static final long SEED = Memory.offset(Random.class, "seed");
     /** The seed that marks a {@link Random} that was created without one. */
@@ -111,7 +111,7 @@ public final class RandomCalls {
         return new Random(UNSEEDED);
     }
 
-    /** Returns the generator of {@link Collections#shuffle(List)}. */
+    /** Returns the generator used by {@link Collections#shuffle(List)}. */
     @Intercept.Read("java.util.Collections.r")
     public static Object shuffler(Object real) {
         return Carrier.current() == null ? real : SHUFFLER;
@@ -136,7 +136,7 @@ public final class RandomCalls {
     }
 
     /**
-     * Returns a salt that follows from the seed. Initializers and the background process get a constant, because their
+     * Returns a salt derived from the seed. Initializers and the background process get a constant, because their
      * results may be kept for later executions.
      */
     private static long salt(Carrier carrier) {

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.management.MBeanServer;
 
-/** The settings of a JVM that an application can change. In a simulation, each process has its own. */
+/** The JVM settings that an application can change. In a simulation, each process has its own. */
 public final class SettingCalls {
     private SettingCalls() {}
 
@@ -38,7 +38,7 @@ public final class SettingCalls {
     }
 
     /**
-     * Returns the calling process's own copy of a mutable object of the JDK, and creates it on first use. Code outside
+     * Returns the calling process's own copy of a mutable JDK object, and creates it on first use. Code outside
      * of a simulation, and an initializer that all processes share, get the real object.
      */
     @SuppressWarnings("unchecked")
@@ -51,7 +51,7 @@ public final class SettingCalls {
         StaticCalls.state().set(name, value);
     }
 
-    /** Returns the value that the calling process has assigned to a field of the JDK, or else the real value. */
+    /** Returns the value that the calling process has assigned to a JDK field, or else the real value. */
     @Intercept.Field(assignedBy = "assign", value = {"java.io.ObjectInputFilter$Config.serialFilter",
         "java.io.ObjectInputFilter$Config.serialFilterFactory", "java.net.Authenticator.theAuthenticator",
         "java.net.CookieHandler.cookieHandler", "java.net.ProxySelector.theProxySelector",
@@ -96,7 +96,7 @@ public final class SettingCalls {
         return own("bean servers", real, ArrayList::new);
     }
 
-    /** Returns the process's own cache of URL handlers if it has its own factory of them. */
+    /** Returns the process's own URL handler cache if it has its own handler factory. */
     @Intercept.Read("java.net.URL.handlers")
     public static Object urlHandlers(Object real) {
         return get("java/net/URL.factory", Object[].class, null) == null

@@ -25,7 +25,7 @@ import java.net.UnknownHostException;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.List;
 
-/** The interceptions that redirect the JDK's sockets and host names to the {@link TcpNetwork} of the simulation. */
+/** The interceptions that redirect the JDK's sockets and host names to the simulation's {@link TcpNetwork}. */
 public final class SocketCalls {
 
     private static final String LOCALHOST = "localhost";
@@ -37,8 +37,8 @@ public final class SocketCalls {
     private static SocketOwner caller() {
         SimulatedThread thread = SimulatedThread.current();
         if (Carrier.current().runsSharedInitializer()) {
-            // A static initializer of Akka's test kit probes which addresses it can bind. It runs once for all
-            // executions, so it gets a network of its own.
+            // A static initializer in Akka's test kit probes which addresses it can bind. It runs once for all
+            // executions, so it gets its own network.
             SimulatedProcess observed = SimulatedProcess.current();
             return new ProcessSockets(observed, new TcpNetwork(observed.jvm().port(), List.of()));
         } else if (thread == null || thread.process().node() == null) {
@@ -67,13 +67,13 @@ public final class SocketCalls {
         return Instructions.isSimulated() ? SOCKETS::createDatagramSocketImpl : real;
     }
 
-    /** Keeps the connections of {@code HttpURLConnection} out of the JDK's pool, which all processes would share. */
+    /** Keeps {@code HttpURLConnection} connections out of the JDK's pool, which all processes would share. */
     @Intercept.Read("sun.net.www.http.HttpClient.keepAliveProp")
     public static boolean poolsConnections(boolean real) {
         return real && !Instructions.isSimulated();
     }
 
-    /** Refuses the sockets that are not simulated. They would wait in native code. */
+    /** Blocks calls that open sockets that are not simulated. They would wait in native code. */
     @Intercept.BeforeBody({"sun.nio.ch.Net.socket", "sun.nio.ch.Net.serverSocket",
         "sun.nio.ch.UnixDomainSockets.socket",
         "java.nio.channels.spi.AsynchronousChannelProvider.provider"})
@@ -94,7 +94,7 @@ public final class SocketCalls {
                 : InetAddress.getLoopbackAddress();
     }
 
-    /** Resolves the names of nodes and services, without asking a real name server. */
+    /** Resolves the names of nodes and services, without querying a real name server. */
     @Intercept.Body("java.net.InetAddress.getAllByName0")
     public static InetAddress[] addresses(String host) throws UnknownHostException {
         SimulatedProcess process = SimulatedProcess.current();

@@ -101,7 +101,7 @@ public final class StaticCalls {
                 : (MBeanServer) state.value("beans", StaticCalls::addBeanServer);
     }
 
-    /** Creates the platform's server, and lets {@link MBeanServerFactory#findMBeanServer} find it. */
+    /** Creates the platform MBean server, and lets {@link MBeanServerFactory#findMBeanServer} find it. */
     private static MBeanServer addBeanServer() {
         MBeanServer server = SimulatedJvm.outside(StaticCalls::newBeanServer);
         SettingCalls.beanServers(new ArrayList<>()).add(server);
@@ -162,7 +162,7 @@ public final class StaticCalls {
                 Instructions.useStatics(Class.forName(name, false, loader));
             }
         } catch (ClassNotFoundException missing) {
-            // The original call reports it.
+            // The original call reports the error.
         }
     }
 

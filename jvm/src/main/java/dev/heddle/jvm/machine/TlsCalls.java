@@ -22,8 +22,8 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * The static state of the JDK's TLS, for each process of a scenario. Each of its trust stores also has the authority of
- * {@link Certificates}. The default store has no other authority, because no real server can be reached.
+ * The JDK's static TLS state for each process of a scenario. Each of its trust stores also contains the certificate
+ * authority from {@link Certificates}. The default store has no other authority, because no real server can be reached.
  */
 public final class TlsCalls {
     private static final String KEY_STORE = "javax.net.ssl.keyStore";
@@ -85,13 +85,13 @@ public final class TlsCalls {
         return password.isEmpty() ? null : password.toCharArray();
     }
 
-    /** Returns the process's own cache. A shared one would make only the first execution draw random numbers. */
+    /** Returns the process's own cache. With a shared cache, only the first execution would draw random numbers. */
     @Intercept.Read("sun.security.rsa.RSACore.blindingCache")
     public static Object blindingCache(Object real) {
         return SettingCalls.own("RSA blinding", real, HashMap::new);
     }
 
-    /** Records the JDK's version, because the bytes of a handshake differ between major versions. */
+    /** Records the JDK version, because the handshake bytes differ between major versions. */
     @Intercept.BeforeBody("sun.security.ssl.TransportContext.kickstart")
     public static void beforeHandshake() {
         SimulatedProcess process = SimulatedProcess.current();

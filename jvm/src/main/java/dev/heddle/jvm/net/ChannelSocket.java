@@ -24,7 +24,7 @@ final class ChannelSocket extends Socket {
     private final SimulatedSocketChannel channel;
     private final SocketState state;
 
-    /** An operation of a channel. */
+    /** A channel operation. */
     interface Operation<T> {
         T run() throws IOException;
     }
@@ -35,7 +35,7 @@ final class ChannelSocket extends Socket {
         state = channel.state();
     }
 
-    /** Runs an operation, and replaces the unchecked exceptions of channels by those that sockets throw. */
+    /** Runs an operation, and translates unchecked channel exceptions into those that sockets throw. */
     static <T> T translated(Operation<T> operation) throws IOException {
         try {
             return operation.run();

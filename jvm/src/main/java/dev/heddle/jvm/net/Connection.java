@@ -19,11 +19,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * One end of a TCP connection. Bytes arrive in order, or the connection is reset, or its {@link NetworkPath} falls
+ * One end of a TCP connection. Bytes arrive in order, or the connection is reset, or its {@link NetworkPath} goes
  * silent.
  *
- * <p>Between two nodes, each write is a message of the engine. Within a node, bytes arrive at once, as on a loopback
- * interface. They also arrive at once if one end is {@linkplain #isExternal external}, because the scenario's
+ * <p>Between two nodes, each write is an engine message. Within a node, bytes arrive immediately, as on a loopback
+ * interface. They also arrive immediately if one end is {@linkplain #isExternal external}, because the scenario's
  * clients have their own latencies.
  */
 public final class Connection implements Impairments.Flow {
@@ -31,21 +31,21 @@ public final class Connection implements Impairments.Flow {
     /** The number of unread bytes at which a writer has to wait. */
     private static final int WINDOW_BYTES = 128 * 1024;
     private static final byte[] NO_DATA = {};
-    /** The time without traffic after which a middlebox may forget a connection. */
+    /** The idle time after which a middlebox may forget a connection. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     final InetSocketAddress local;
     final InetSocketAddress remote;
-    /** The node of the other end, or null if that end is external or does not exist. */
+    /** The node at the other end, or null if that end is external or does not exist. */
     final Node peerNode;
 
     final Retransmission retransmission;
     final NetworkPath path;
     final DelayLine outgoing;
 
-    /** Accepts the impairments that the server at this end carries out itself. */
+    /** Matches the impairments that the server at this end applies itself. */
     Predicate<Impairment> carriesOut = impairment -> false;
-    /** The impairments of that kind that have hit this end. */
+    /** The server-applied impairments that have hit this end. */
     final Deque<Impairments.Hit> impairments = new ArrayDeque<>();
 
     /** Returns the socket's schedule of keep-alive probes, or null if it sends none. */
@@ -105,7 +105,7 @@ public final class Connection implements Impairments.Flow {
         onChange = listener;
     }
 
-    /** Returns true for the end of a client outside of the nodes. */
+    /** Returns true for the end held by a client that runs on no node. */
     private boolean isExternal() {
         return node == null;
     }
@@ -114,12 +114,12 @@ public final class Connection implements Impairments.Flow {
         return node;
     }
 
-    /** Returns the other end, or null until the request to connect has arrived. */
+    /** Returns the other end, or null until the connection request has arrived. */
     Connection peer() {
         return peer;
     }
 
-    /** Returns true for the end that has opened the connection. */
+    /** Returns true for the end that opened the connection. */
     boolean isClient() {
         return listeners != null;
     }
@@ -134,17 +134,17 @@ public final class Connection implements Impairments.Flow {
         return isClient() ? peerNode : node;
     }
 
-    /** Declares the impairments that the server at this end carries out itself, such as an error status. */
+    /** Declares the impairments that the server at this end applies itself, such as an error status. */
     public void carryOut(Predicate<Impairment> possible) {
         carriesOut = possible;
     }
 
-    /** Removes and returns the next impairment that the server has to {@linkplain #carryOut carry out}, or null. */
+    /** Removes and returns the next impairment that the server has to {@linkplain #carryOut apply}, or null. */
     public Impairments.Hit takeImpairment() {
         return impairments.poll();
     }
 
-    /** Returns the node of the other end, or null if that end is external or does not exist. */
+    /** Returns the node at the other end, or null if that end is external or does not exist. */
     public Node peerNode() {
         return peerNode;
     }
@@ -174,7 +174,7 @@ public final class Connection implements Impairments.Flow {
         return server() != null && server().isService() ? client() : null;
     }
 
-    /** Returns true if a wiretap names the requests of this connection. */
+    /** Returns true if a wiretap labels the requests on this connection. */
     boolean isTapped() {
         return tap != null || peer != null && peer.tap != null;
     }
@@ -221,7 +221,10 @@ public final class Connection implements Impairments.Flow {
         }
     }
 
-    /** Returns true if the path lets a segment of this end through. Otherwise, begins to repeat a dropped segment. */
+    /**
+     * Returns true if the path lets a segment from this end through. Otherwise, starts retransmitting a dropped
+     * segment.
+     */
     boolean passes(Segment.Kind kind) {
         NetworkPath.State state = path.towards(peerNode);
         if (state == NetworkPath.State.DARK) {
@@ -232,7 +235,7 @@ public final class Connection implements Impairments.Flow {
                 && (kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET);
     }
 
-    /** Repeats a segment that is not acknowledged, until this end gives up. */
+    /** Retransmits an unacknowledged segment until this end gives up. */
     void retransmit(Segment.Kind kind) {
         if (kind != Segment.Kind.RESET) {
             retransmission.begin(kind == Segment.Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
@@ -244,7 +247,9 @@ public final class Connection implements Impairments.Flow {
         return !Segment.isOff(peerNode) && path.towards(peerNode) != NetworkPath.State.DARK;
     }
 
-    /** Lets nothing pass any more, without telling either end. Keep-alive probes notice only a dark path. */
+    /**
+     * Stops all traffic without notifying either end. Keep-alive probes detect this only if the path drops segments.
+     */
     void fallSilent(NetworkPath.State state) {
         path.set(state);
         Stream.of(this, peer).filter(end -> end != null && !end.isOver()).forEach(end -> {
@@ -271,7 +276,7 @@ public final class Connection implements Impairments.Flow {
         }
     }
 
-    /** Ends the connection in the middle of this end's data. The peer reads a reset, or an orderly end. */
+    /** Cuts the connection in the middle of this end's data. The peer sees a reset or a graceful close. */
     void cutOff(boolean orderly) {
         peer.inputEnded |= orderly;
         peer.markReset();
@@ -285,7 +290,7 @@ public final class Connection implements Impairments.Flow {
         change(() -> reset = true);
     }
 
-    /** Gives up on a peer that does not answer. */
+    /** Gives up on a peer that does not respond. */
     void timeOut() {
         timedOut = true;
         abort();
@@ -295,7 +300,7 @@ public final class Connection implements Impairments.Flow {
         return timedOut;
     }
 
-    /** Returns true for the orderly end of a connection of a service, a container or a client. Explanations omit it. */
+    /** Returns true for the graceful close of a service, container or client connection. Explanations omit it. */
     boolean isRoutineEnd(Segment.Kind kind) {
         return kind == Segment.Kind.CLOSE && (serviceClient() != null || peerNode == node && isTapped()
                 || client() != null && client().isClient());
@@ -312,7 +317,7 @@ public final class Connection implements Impairments.Flow {
                 idleSeconds > 0 ? Clause.of(", after %s without traffic", idleSeconds + "s") : "");
     }
 
-    /** Applies a change that shows that the peer is there. */
+    /** Applies a change that shows the peer is alive. */
     private void hear(Runnable update) {
         if (!isExternal()) {
             node.host().reachPeer();
@@ -359,8 +364,8 @@ public final class Connection implements Impairments.Flow {
     }
 
     /**
-     * Reads the bytes that have arrived, as far as they fit. Returns their number, or -1 after the last byte. As on
-     * Linux, a reset affects neither the bytes nor the end of the data that arrived before it.
+     * Reads as many received bytes as fit. Returns the number read, or -1 after the last byte. As on
+     * Linux, a reset affects neither the bytes nor the end-of-stream signal that arrived before it.
      */
     int read(ByteBuffer into) throws SocketException {
         requireOpen();
@@ -400,7 +405,7 @@ public final class Connection implements Impairments.Flow {
         return all.array();
     }
 
-    /** Returns true if the other end has ended its output in an orderly way. */
+    /** Returns true if the other end has shut down its output gracefully. */
     public boolean hasInputEnded() {
         return inputEnded && !reset;
     }
@@ -413,7 +418,7 @@ public final class Connection implements Impairments.Flow {
         return outputShutDown;
     }
 
-    /** Writes as many bytes as the other end has room for, and returns their number. */
+    /** Writes as many bytes as the other end has room for, and returns the number written. */
     int write(ByteBuffer from) throws SocketException {
         requireOpen();
         if (reset && !resetReported && !inputEnded) {
@@ -433,7 +438,7 @@ public final class Connection implements Impairments.Flow {
         writeAll(data, null);
     }
 
-    /** @param reply the name that schedules have for these bytes of a service, or null */
+    /** @param reply the name that schedules use for this service reply, or null */
     public void writeAll(byte[] data, String reply) {
         if (data.length > 0 && established && !isOver() && !outputShutDown) {
             if (tap != null) {
@@ -466,12 +471,12 @@ public final class Connection implements Impairments.Flow {
         }
     }
 
-    /** Makes all reads report the end of the data, even if more bytes have arrived. */
+    /** Makes all reads report end of stream, even if more bytes have arrived. */
     void shutDownInput() {
         change(() -> inputShutDown = true);
     }
 
-    /** Tells the other end that no more bytes follow. That end can go on writing. */
+    /** Signals to the other end that no more bytes follow. That end can continue writing. */
     void shutDownOutput() {
         if (!outputShutDown) {
             change(() -> outputShutDown = true);
@@ -513,7 +518,10 @@ public final class Connection implements Impairments.Flow {
         }
     }
 
-    /** Closes this end without telling the peer, as a power loss does. It answers later segments with a reset. */
+    /**
+     * Closes this end without notifying the peer, as a power loss does. This end responds to later segments with a
+     * reset.
+     */
     void losePower() {
         if (peerNode == null || peerNode == node) {
             abort();
@@ -521,8 +529,8 @@ public final class Connection implements Impairments.Flow {
             onChange = () -> {};
             closed = true;
             if (peer != null && !peer.isOver()) {
-                // A client repeats its request until it is answered. A sender whose bytes have filled the window keeps
-                // asking for room.
+                // A client retransmits its request until it receives a response. A sender whose bytes have filled the
+                // window keeps probing for space.
                 peer.retransmission.begin(!peer.established ? Retransmission.CONNECT
                         : unread >= WINDOW_BYTES ? Retransmission.DATA : peer.keepAlive.get());
             }

@@ -11,7 +11,7 @@ import java.util.Deque;
 /** The state of a UDP socket. Sockets and channels both use this class. */
 final class DatagramState extends SocketState {
     private static final int MAX_BYTES = 65_507;
-    /** The number of datagrams that fit into the receive buffer; about that of Linux for small datagrams. */
+    /** The number of datagrams that fit into the receive buffer; about the same as on Linux for small datagrams. */
     private static final int CAPACITY = 256;
 
     /** The only peer of a connected socket, or null. */
@@ -38,7 +38,7 @@ final class DatagramState extends SocketState {
         }
     }
 
-    /** Sets the only peer. As on Linux, a socket without an address gets the one that leads to that peer. */
+    /** Sets the only peer. As on Linux, an unbound socket gets the local address that routes to that peer. */
     void setPeer(InetSocketAddress peer) throws SocketException {
         bindIfUnbound();
         remote = peer;

@@ -8,7 +8,7 @@ import dev.heddle.harness.world.Port;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The arrivals in one direction of a connection that an impairment holds back, and those behind them. */
+/** The deliveries that an impairment delays in one direction of a connection, and those queued behind them. */
 final class DelayLine {
     private record Held(long dueNanos, Runnable arrives) {}
 
@@ -22,10 +22,10 @@ final class DelayLine {
         this.receiver = receiver;
     }
 
-    /** Lets something arrive after a delay, but not before those that were added earlier. */
+    /** Schedules a delivery after a delay, but not before those that were added earlier. */
     void add(long delayNanos, Runnable arrives) {
         held.add(new Held(port.nowNanos() + delayNanos, arrives));
-        // A crash of the receiver has removed the timer.
+        // A receiver crash removed the timer.
         if (timer == null || !timer.armed()) {
             release();
         }
@@ -41,7 +41,7 @@ final class DelayLine {
         }
     }
 
-    /** Lets everything arrive in the receiver's next step. */
+    /** Delivers everything in the receiver's next step. */
     void hurry() {
         if (timer != null && port.cancel(timer)) {
             timer = new EnvironmentTimer(receiver, TimerKind.TCP_BYTES.label(), port.nowNanos(), () -> {

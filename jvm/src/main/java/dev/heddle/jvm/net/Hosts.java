@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The names and addresses of one execution. A node begins at an address like {@code 10.0.0.1}, and the host of a
- * service at one like {@code 10.1.0.1}. After its first move, a host is in {@code 10.101.0.0/16}, and so on.
+ * The names and addresses of one execution. A node starts with an address like {@code 10.0.0.1}, and a service host
+ * with one like {@code 10.1.0.1}. After its first move, a host is in {@code 10.101.0.0/16}, and so on.
  */
 public final class Hosts {
-    /** The second byte of the first addresses of nodes and of services. */
+    /** The second byte of the initial node and service addresses. */
     private static final int NODES = 0;
     private static final int SERVICES = 1;
     private static final int MOVED = 100;
@@ -22,7 +22,7 @@ public final class Hosts {
     /** @param owner the node whose moves the host follows, or null */
     private record Host(int network, int number, Node owner) {}
 
-    /** An address that a host has or had. */
+    /** A host's current or former address. */
     private record Lease(Host host, int moves) {}
 
     private final List<Node> nodes;
@@ -44,7 +44,7 @@ public final class Hosts {
         return new Host(NODES, node.index() + 1, node);
     }
 
-    /** Returns the present address of a node. */
+    /** Returns the current address of a node. */
     public InetAddress addressOf(Node node) {
         return address(node.name(), hostOf(node), node.host().moves());
     }
@@ -68,7 +68,7 @@ public final class Hosts {
         names.putIfAbsent(host, hostOf(node));
     }
 
-    /** Returns the address of a service's host, and gives it one if it has none. The owner may be null. */
+    /** Returns the address of a service's host, assigning one if it has none. The owner may be null. */
     InetAddress ofService(String host, Node owner) {
         if (resolve(host) == null) {
             names.put(host, new Host(SERVICES, names.size() + 1, owner));
@@ -76,7 +76,7 @@ public final class Hosts {
         return resolve(host);
     }
 
-    /** Returns the present address of a host name, or null if no node and no service has that name. */
+    /** Returns the current address of a host name, or null if no node or service has that name. */
     public InetAddress resolve(String name) {
         return resolve(name, Long.MAX_VALUE);
     }
@@ -88,19 +88,21 @@ public final class Hosts {
         return host == null ? null : address(name, host, host.owner == null ? 0 : host.owner.host().movesAt(nanos));
     }
 
-    /** Returns the first address of the host that has or had an address. Returns any other address unchanged. */
+    /**
+     * Returns the initial address of the host that has or had the given address. Returns any other address unchanged.
+     */
     InetAddress home(InetAddress address) {
         Lease lease = leases.get(address);
         return lease == null || lease.moves == 0 ? address : address(null, lease.host, 0);
     }
 
-    /** Returns the node whose own address this is or was. */
+    /** Returns the node that owns or owned this address. */
     Optional<Node> nodeAt(InetAddress address) {
         return Optional.ofNullable(leases.get(address)).map(Lease::host).filter(host -> host.network == NODES)
                 .map(Host::owner);
     }
 
-    /** Returns true if a host has left an address. */
+    /** Returns true if a host has moved away from an address. */
     boolean isVacated(InetAddress address) {
         Lease lease = leases.get(address);
         return lease != null && lease.host.owner != null && lease.host.owner.host().moves() != lease.moves;

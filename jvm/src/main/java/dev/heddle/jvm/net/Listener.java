@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /**
  * A port that accepts connections.
  *
- * @param accepts gets the listener's end of each new connection
+ * @param accepts receives the listener's end of each new connection
  */
 record Listener(Node node, InetSocketAddress address, Consumer<Connection> accepts) {
 

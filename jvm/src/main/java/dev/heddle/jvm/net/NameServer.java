@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public record NameServer(Port port, Hosts hosts, Node client) {
     static final int PORT = 53;
 
-    /** The time after which the resolver of glibc repeats a query. It gives up after two attempts. */
+    /** The time after which the glibc resolver retries a query. It gives up after two attempts. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int TTL_SECONDS = 30;
@@ -56,7 +56,7 @@ public record NameServer(Port port, Hosts hosts, Node client) {
         return new Lookup(address, failed, lostQueries * SLOW_NANOS);
     }
 
-    /** Answers a query in a later step. Ignores other bytes. */
+    /** Responds to a query in a later step. Ignores anything that is not a query. */
     void answer(byte[] query, Consumer<byte[]> reply) {
         StringJoiner name = new StringJoiner(".");
         int end = HEADER_BYTES;

@@ -2,14 +2,14 @@ package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.Node;
 
-/** The way between the two ends of a connection. A path that has fallen silent stays so. */
+/** The route between the two ends of a connection. A path that has gone silent stays silent. */
 final class NetworkPath {
-    /** The things that a path does with segments. */
+    /** The ways a path can treat segments. */
     enum State {
         CLEAR,
-        /** They are acknowledged but not passed on, as by a proxy that hangs. Only the client's close gets through. */
+        /** Segments are acknowledged but not forwarded, as with a hung proxy. Only the client's close gets through. */
         HUNG,
-        /** They are dropped. */
+        /** Segments are dropped. */
         DARK
     }
 
@@ -19,7 +19,7 @@ final class NetworkPath {
     private final int serverMoves;
     private State state = State.CLEAR;
 
-    /** Creates a path between the present addresses of two nodes, each of which may be null. */
+    /** Creates a path between the current addresses of two nodes, either of which may be null. */
     NetworkPath(Node client, Node server) {
         this.client = client;
         this.server = server;
@@ -31,7 +31,7 @@ final class NetworkPath {
         return node == null ? 0 : node.host().moves();
     }
 
-    /** Returns the state for the segments to a node. Nobody answers at an address that the node has left. */
+    /** Returns the state for segments sent to a node. Nothing responds at an address that the node has left. */
     State towards(Node node) {
         return moves(node) == (node == server ? serverMoves : clientMoves) ? state : State.DARK;
     }

@@ -23,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The options of a socket, with the defaults of Linux. Only those for keep-alive and lingering have an effect. */
+/** Socket options, with Linux defaults. Only the keep-alive and linger options have an effect. */
 final class OptionValues {
     private static final int BUFFER_BYTES = 65_536;
     private static final int MAX_LINGER_SECONDS = 65_535;
@@ -72,7 +72,7 @@ final class OptionValues {
         return name.type().cast(values.get(name));
     }
 
-    /** Sets an option. Invalid values are rejected with the messages of the JDK. */
+    /** Sets an option. Invalid values are rejected with the JDK's messages. */
     void set(SocketOption<?> name, Object value) {
         requireSupported(name);
         if (!name.type().isInstance(value)) {
@@ -91,7 +91,7 @@ final class OptionValues {
         }
     }
 
-    /** Copies the options of the listener that has accepted this socket. */
+    /** Copies the options of the listener that accepted this socket. */
     void inherit(OptionValues listener) {
         values.putAll(listener.values);
     }

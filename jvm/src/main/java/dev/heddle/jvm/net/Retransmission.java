@@ -6,14 +6,14 @@ import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.world.Port;
 import java.util.concurrent.TimeUnit;
 
-/** The attempts of one end of a connection to reach a machine that does not answer. The defaults are those of Linux. */
+/** The retries by which one end of a connection tries to reach an unresponsive machine. The defaults match Linux. */
 final class Retransmission {
-    /** The attempts to connect ({@code tcp_syn_retries}), and to deliver data ({@code tcp_retries2}). */
+    /** The retry plans for connecting ({@code tcp_syn_retries}), and for delivering data ({@code tcp_retries2}). */
     static final Plan CONNECT = new Plan(1, 64, 127);
     static final Plan DATA = new Plan(1, 120, 925);
 
     /**
-     * The times of the attempts. Each pause is twice as long as the last, up to a limit.
+     * The timing of the retries. Each pause is twice as long as the last, up to a limit.
      *
      * @param giveUpSeconds the time at which the connection fails
      */
@@ -23,7 +23,7 @@ final class Retransmission {
         }
     }
 
-    /** The time that replaces the end of each plan, or 0. */
+    /** The timeout that overrides each plan's own, or 0. */
     long userTimeoutSeconds;
 
     private final Connection connection;
@@ -37,9 +37,9 @@ final class Retransmission {
     }
 
     /**
-     * Begins the attempts, unless others are under way. Data replaces keep-alive probes.
+     * Starts retrying, unless retries are already in progress. Data retransmission supersedes keep-alive probes.
      *
-     * @param wanted null to make no attempts
+     * @param wanted null to skip retrying
      */
     void begin(Plan wanted) {
         if (wanted != null && (plan == null || wanted == DATA && plan != DATA)) {

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A part of a TCP connection on its way between two nodes: data, or a signal such as the end of the data. */
+/** A TCP segment in transit between two nodes: data, or a signal such as end of stream. */
 final class Segment extends Packet {
 
     /** The first line of an HTTP request or response. The groups are the parts that traces show. */
@@ -37,7 +37,7 @@ final class Segment extends Packet {
     private final Connection sender;
     private final Runnable arrives;
     private byte[] data = NO_DATA;
-    /** The request or reply that the data begin or complete, or null if it is unknown. */
+    /** The request or reply that the data starts or completes, or null if it is unknown. */
     private String name;
     private boolean http;
     private boolean call;
@@ -104,7 +104,7 @@ final class Segment extends Packet {
         return call ? sender.serviceClient() : super.caller();
     }
 
-    /** Returns true if a node has no power, so that it neither sends nor answers. */
+    /** Returns true if a node has no power, so that it neither sends nor responds. */
     static boolean isOff(Node node) {
         return node.hasLostPower() && !node.up();
     }

@@ -20,7 +20,7 @@ interface Selectable extends NetworkChannel {
 
     SocketState state();
 
-    /** Returns the operations that would not wait now, as bits of {@link SelectionKey}. */
+    /** Returns the operations that would not block now, as {@link SelectionKey} bits. */
     int readyOps();
 
     boolean isBlocking();
@@ -61,7 +61,7 @@ interface Selectable extends NetworkChannel {
 
     /**
      * Waits until a condition holds, if the channel is in blocking mode. Closes the channel if the thread is
-     * interrupted, and throws if the channel is closed. Returns false if the time is over first.
+     * interrupted, and throws if the channel is closed. Returns false on timeout.
      *
      * @param timeoutMillis 0 for no timeout
      */

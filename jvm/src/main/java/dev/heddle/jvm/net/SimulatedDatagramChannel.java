@@ -125,7 +125,7 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Selectab
         return state.received.poll();
     }
 
-    /** Copies the bytes that fit, and returns their number. */
+    /** Copies the bytes that fit, and returns the number copied. */
     private static int fill(List<ByteBuffer> buffers, Datagram datagram) {
         int copied = 0;
         for (ByteBuffer into : datagram == null ? List.<ByteBuffer>of() : buffers) {
@@ -180,7 +180,7 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Selectab
 
     @Override
     protected void implConfigureBlocking(boolean block) {
-        // Each operation asks isBlocking.
+        // Each operation checks isBlocking.
     }
 
     /** The view of this channel as a socket. */

@@ -16,14 +16,16 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 
-/** The implementation of a {@link java.net.DatagramSocket}. It can join a multicast group, but gets nothing from it. */
+/**
+ * The implementation of a {@link java.net.DatagramSocket}. It can join a multicast group, but receives nothing from it.
+ */
 final class SimulatedDatagramImpl extends DatagramSocketImpl {
     private static final Map<Integer, SocketOption<?>> OPTIONS = Map.of(
             SO_SNDBUF, StandardSocketOptions.SO_SNDBUF, SO_RCVBUF, StandardSocketOptions.SO_RCVBUF,
             IP_TOS, StandardSocketOptions.IP_TOS, SO_REUSEADDR, StandardSocketOptions.SO_REUSEADDR,
             SO_BROADCAST, StandardSocketOptions.SO_BROADCAST);
 
-    /** The fields of a packet. Its public setter of the length also limits the length of later datagrams. */
+    /** The fields of a packet. Its public length setter also limits the length of later datagrams. */
     private static final long CAPACITY = Memory.offset(DatagramPacket.class, "bufLength");
     private static final long LENGTH = Memory.offset(DatagramPacket.class, "length");
 
@@ -39,7 +41,7 @@ final class SimulatedDatagramImpl extends DatagramSocketImpl {
 
     @Override
     protected void bind(int portNumber, InetAddress address) throws SocketException {
-        // The socket of a channel does not know that the channel is bound.
+        // A channel's socket does not know that the channel is bound.
         if (state.bound == null) {
             state.bind(new InetSocketAddress(address, portNumber));
         }

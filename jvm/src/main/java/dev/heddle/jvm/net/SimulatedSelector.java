@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** A selector for simulated channels. It reports them in the order of their registration. */
+/** A selector for simulated channels. It reports them in registration order. */
 final class SimulatedSelector extends AbstractSelector {
 
     private final WaitQueue waiting;
@@ -143,7 +143,7 @@ final class SimulatedSelector extends AbstractSelector {
 
         private final SelectableChannel channel;
         private int interest;
-        /** The operations of interest when the last selection began. Later changes affect only the next one. */
+        /** The interest set when the last selection began. Later changes affect only the next one. */
         private int polled;
         private int ready;
 
@@ -152,7 +152,7 @@ final class SimulatedSelector extends AbstractSelector {
             this.interest = interest;
         }
 
-        /** Returns the operations of interest that would not wait now. */
+        /** Returns the operations of interest that would not block now. */
         int pendingOps() {
             return isValid() ? polled & interest & ((Selectable) channel).readyOps() : 0;
         }

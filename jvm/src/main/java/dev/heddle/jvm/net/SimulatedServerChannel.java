@@ -85,7 +85,7 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Select
 
     @Override
     protected void implConfigureBlocking(boolean block) {
-        // Each operation asks isBlocking.
+        // Each operation checks isBlocking.
     }
 
     /** The view of this channel as a socket. */

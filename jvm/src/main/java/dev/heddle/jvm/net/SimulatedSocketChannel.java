@@ -226,6 +226,6 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
 
     @Override
     protected void implConfigureBlocking(boolean block) {
-        // Each operation asks isBlocking.
+        // Each operation checks isBlocking.
     }
 }

@@ -21,7 +21,7 @@ import java.util.Set;
 /** The implementation of a {@link Socket} or a {@link ServerSocket}. */
 final class SimulatedSocketImpl extends SocketImpl {
 
-    /** The options that have an effect or a default, by their constants in {@link java.net.SocketOptions}. */
+    /** The options that have an effect or a default, keyed by their constants in {@link java.net.SocketOptions}. */
     private static final Map<Integer, SocketOption<?>> OPTIONS = Map.of(
             SO_SNDBUF, StandardSocketOptions.SO_SNDBUF, SO_RCVBUF, StandardSocketOptions.SO_RCVBUF,
             SO_LINGER, StandardSocketOptions.SO_LINGER, IP_TOS, StandardSocketOptions.IP_TOS,

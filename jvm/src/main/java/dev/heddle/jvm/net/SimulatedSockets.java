@@ -14,7 +14,7 @@ import java.nio.channels.spi.AbstractSelector;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.function.Supplier;
 
-/** The source of simulated sockets, channels and selectors. Each belongs to the process that opens it. */
+/** The factory for simulated sockets, channels and selectors. Each belongs to the process that opens it. */
 public final class SimulatedSockets extends SelectorProvider implements SocketImplFactory {
 
     private final Supplier<SocketOwner> caller;

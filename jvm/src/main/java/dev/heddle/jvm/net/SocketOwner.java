@@ -16,7 +16,7 @@ public interface SocketOwner {
 
     WaitQueue newWaitQueue();
 
-    /** Records a new socket, with the action that closes it if the process ends while its node goes on. */
+    /** Records a new socket, with the action that closes it if the process ends while its node keeps running. */
     void opened(Runnable close);
 
     /** Records a new connection, which leaks if it stays open. */

@@ -21,7 +21,7 @@ class SocketState {
 
     final SocketOwner host;
     final OptionValues options;
-    /** Null unless the socket has begun to connect, or was accepted. */
+    /** Null unless the socket has started connecting, or was accepted. */
     Connection connection;
 
     private final WaitQueue waiting;
@@ -44,7 +44,7 @@ class SocketState {
         host.opened(this::close);
     }
 
-    /** Runs code after each change of the socket. */
+    /** Runs code after each change to the socket. */
     void watch(Runnable watcher) {
         watchers.add(watcher);
     }
@@ -64,7 +64,9 @@ class SocketState {
                 timeoutMillis == 0 ? WaitQueue.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
     }
 
-    /** Waits like a real socket, which ignores interrupts, and throws if it is closed. A timeout of 0 is none. */
+    /**
+     * Waits like a real socket, which ignores interrupts, and throws if it is closed. A timeout of 0 means no timeout.
+     */
     void awaitUninterruptibly(BooleanSupplier condition, int millis, String operation) throws IOException {
         boolean interrupted = Thread.interrupted();
         try {
@@ -123,7 +125,7 @@ class SocketState {
         own.keepAlive = options::keepAlive;
     }
 
-    /** Begins to connect. The wildcard address stands for the loopback address. */
+    /** Starts connecting. The wildcard address stands for the loopback address. */
     void connect(InetSocketAddress wanted) {
         InetSocketAddress address = wanted.getAddress().isAnyLocalAddress()
                 ? new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted.getPort())

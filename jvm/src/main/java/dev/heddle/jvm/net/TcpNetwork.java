@@ -44,7 +44,7 @@ public final class TcpNetwork implements Impairments.Sockets {
     private final Set<Integer> usedPorts = new HashSet<>();
     private final List<Connection> connections = new ArrayList<>();
     private final Map<Integer, Supplier<Wiretap>> taps = new HashMap<>();
-    /** The node behind each address that the application has for a service. */
+    /** The node behind each address that the application uses for a service. */
     private final Map<InetSocketAddress, Node> services = new HashMap<>();
     private final Map<Integer, Runnable> onDemand = new HashMap<>();
     private int freePorts;
@@ -55,7 +55,7 @@ public final class TcpNetwork implements Impairments.Sockets {
         udp = new UdpNetwork(port, hosts);
     }
 
-    /** Forgets the last execution. */
+    /** Clears the state of the previous execution. */
     public void reset() {
         hosts.reset();
         udp.reset();
@@ -99,7 +99,7 @@ public final class TcpNetwork implements Impairments.Sockets {
 
     // ---- listening ----
 
-    /** Returns the next ephemeral port on which nobody listens. */
+    /** Returns the next ephemeral port that has no listener. */
     public int freePort() {
         return IntStream.generate(() -> FIRST_FREE_PORT + freePorts++ % FREE_PORTS).limit(FREE_PORTS)
                 .filter(number -> on(number).findAny().isEmpty()).findFirst().orElseThrow();
@@ -144,10 +144,10 @@ public final class TcpNetwork implements Impairments.Sockets {
     }
 
     /**
-     * Accepts connections to a port of a node, without a socket or a thread.
+     * Accepts connections to a port on a node, without a socket or a thread.
      *
-     * @param accepts gets the server's end of each new connection
-     * @return the code that frees the port
+     * @param accepts receives the server's end of each new connection
+     * @return an action that frees the port
      */
     public Runnable listen(Node node, int portNumber, Consumer<Connection> accepts) {
         Listener listener = new Listener(node, new InetSocketAddress(portNumber), connection -> {
@@ -170,7 +170,7 @@ public final class TcpNetwork implements Impairments.Sockets {
     }
 
     /**
-     * Returns true if an address may stand for a real server: it is not the address of a node, and no node or service
+     * Returns true if an address may refer to a real server: it is not the address of a node, and no node or service
      * has bound its port in this execution. All ports of a node are simulated, whether they are open or closed.
      */
     public boolean mayBeReal(InetSocketAddress address) {
@@ -178,9 +178,9 @@ public final class TcpNetwork implements Impairments.Sockets {
     }
 
     /**
-     * Returns true if an address leads to a service or another server of the scenario.
+     * Returns true if an address belongs to a service or another server in the scenario.
      *
-     * @param ports the ports that may be meant; they matter only for a loopback address, which all nodes share
+     * @param ports the candidate ports; they matter only for a loopback address, which all nodes share
      */
     public boolean leadsToServer(String host, Set<Integer> ports) {
         if (host.matches("localhost|127\\.0\\.0\\.1")) {
@@ -206,7 +206,7 @@ public final class TcpNetwork implements Impairments.Sockets {
     // ---- connecting ----
 
     /**
-     * Begins to connect a node to an address. The connection is reset if nobody listens there.
+     * Starts connecting a node to an address. The connection is reset if nothing is listening there.
      *
      * @param bound the address to which the socket is bound, or null
      */
@@ -234,12 +234,12 @@ public final class TcpNetwork implements Impairments.Sockets {
         return open(connection, () -> listenerOf(node, to));
     }
 
-    /** Observes each later connection of the application to a server, until the end of the execution. */
+    /** Observes every subsequent connection from the application to a server, until the end of the execution. */
     public void tap(Node server, Supplier<Wiretap> newTap) {
         taps.put(server.index(), newTap);
     }
 
-    /** Connects a client outside of the nodes to a port of a node, and returns the client's end. */
+    /** Connects an external client to a node's port, and returns the client's end. */
     public Connection connectClient(Node node, int portNumber) {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         InetSocketAddress to = new InetSocketAddress(loopback, portNumber);
@@ -258,7 +258,7 @@ public final class TcpNetwork implements Impairments.Sockets {
         return connection;
     }
 
-    /** Records an end of a connection, so that a crash of its node resets it. */
+    /** Records one end of a connection, so that a crash of its node resets it. */
     void track(Connection connection) {
         connections.removeIf(Connection::isOver);
         connections.add(connection);

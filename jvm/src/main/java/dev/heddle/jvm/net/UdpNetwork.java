@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** The UDP ports of one execution. A datagram arrives or is lost, and its sender never learns which. */
 final class UdpNetwork {
-    /** A datagram as its receiver gets it. */
+    /** A datagram as seen by its receiver. */
     record Datagram(InetSocketAddress source, byte[] data) {}
 
     private final Port port;
@@ -51,7 +51,7 @@ final class UdpNetwork {
                 .findFirst();
     }
 
-    /** Sends the bytes of a bound socket. */
+    /** Sends bytes from a bound socket. */
     void send(DatagramState socket, InetSocketAddress to, byte[] data) {
         Node from = socket.host.node();
         Node node = destination(from, to);
@@ -86,7 +86,7 @@ final class UdpNetwork {
         return address.getAddress().isLoopbackAddress() || address.getAddress().isAnyLocalAddress();
     }
 
-    /** Returns the node at an address, or null. As for TCP, a loopback address also reaches the other nodes. */
+    /** Returns the node at an address, or null. As with TCP, a loopback address also reaches the other nodes. */
     private Node destination(Node from, InetSocketAddress to) {
         return hosts.nodeAt(to.getAddress()).or(() -> sockets.stream()
                 .filter(socket -> isLocal(to) && socket.bound.getPort() == to.getPort())

@@ -2,17 +2,17 @@ package dev.heddle.jvm.net;
 
 import java.util.function.BooleanSupplier;
 
-/** The threads that wait until a socket or a selector changes. */
+/** The threads waiting for a socket or selector to change state. */
 public interface WaitQueue {
 
-    /** The value that stands for no timeout. */
+    /** The value that means no timeout. */
     long FOREVER = Long.MAX_VALUE;
 
     /**
-     * Suspends the calling thread until a condition holds. Returns false if the time is over first, or the thread is
+     * Suspends the calling thread until a condition holds. Returns false if the wait times out or the thread is
      * interrupted.
      *
-     * @param nanos the longest wait in simulated time, or {@link #FOREVER}
+     * @param nanos the timeout in simulated time, or {@link #FOREVER}
      */
     boolean await(BooleanSupplier condition, long nanos);
 

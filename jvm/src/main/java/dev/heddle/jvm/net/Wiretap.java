@@ -6,7 +6,7 @@ public interface Wiretap {
 
     void received(byte[] bytes);
 
-    /** Returns the name of the request that the last bytes sent have completed, or null if they completed none. */
+    /** Returns the name of the request completed by the last bytes sent, or null if they completed none. */
     default String request() {
         return null;
     }

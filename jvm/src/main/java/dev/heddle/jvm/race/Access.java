@@ -9,27 +9,27 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** An operation on memory that a thread is about to make. */
+/** A memory operation that a thread is about to perform. */
 public sealed interface Access {
     /** Returns the object that holds the memory, or null for a static field. */
     Object target();
 
-    /** Returns true if this access races with another to the same target. May run {@code hashCode} of a key. */
+    /** Returns true if this access races with another to the same target. May call {@code hashCode} on a key. */
     boolean conflictsWith(Access other);
 
-    /** Returns false if a race of this access may be intended. */
+    /** Returns false if a race on this access may be intentional. */
     boolean isHarmful();
 
-    /** Returns the memory in words. */
+    /** Returns a description of the memory location. */
     String subject();
 
-    /** Returns the operation in words. */
+    /** Returns a description of the operation. */
     String action();
 
     /**
-     * An access to a field.
+     * A field access.
      *
-     * @param name the declaring class with slashes, a dot, and the name of a field that is not volatile
+     * @param name the declaring class's internal name, a dot, and the name of a non-volatile field
      */
     record OfField(Object target, String name, boolean writes) implements Access {
         @Override
@@ -47,7 +47,7 @@ public sealed interface Access {
             return name.startsWith("scala/runtime/") ? "" : name.substring(name.lastIndexOf('/') + 1);
         }
 
-        /** Returns true if a library's class declares the field, or a library's trait has made scalac add it. */
+        /** Returns true if a library class declares the field, or scalac added it for a library trait. */
         private boolean isOfLibrary(Class<?> type) {
             return type != null && (isLibrary(type) && declaresField(type) || isOfLibrary(type.getSuperclass())
                     || Stream.of(type.getInterfaces()).anyMatch(this::isOfLibrary));
@@ -84,7 +84,7 @@ public sealed interface Access {
         }
     }
 
-    /** An access to an element of an array. */
+    /** An array element access. */
     record OfElement(Object target, int index, boolean writes) implements Access {
         @Override
         public boolean conflictsWith(Access other) {
@@ -130,7 +130,7 @@ public sealed interface Access {
                     && Objects.equals(key, call.key);
         }
 
-        /** Returns false for a look at the size, which is at worst out of date. */
+        /** Returns false for a size check, which is at worst stale. */
         @Override
         public boolean isHarmful() {
             return !method.matches("size|length|isEmpty|nonEmpty");

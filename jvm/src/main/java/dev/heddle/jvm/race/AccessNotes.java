@@ -19,10 +19,10 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The notes about the application's accesses to memory, by which an explanation traces a value back to its writer. */
+/** The notes about the application's memory accesses, which let an explanation trace a value back to its writer. */
 public final class AccessNotes {
     private static final int MAX_PER_STEP = 5_000;
-    /** The number of recently used objects that are told apart for each variable. */
+    /** The number of recently used objects that are distinguished for each variable. */
     private static final int MAX_OBJECTS = 100;
 
     private final StepNotes notes;
@@ -33,7 +33,7 @@ public final class AccessNotes {
      */
     private final Map<String, List<Numbered>> objects = new HashMap<>();
     private final Set<String> noted = new HashSet<>();
-    /** The places of the branches of each class, as far as they have been reached. */
+    /** The source locations of the branches reached so far in each class. */
     private final Map<boolean[], String[]> branches = new HashMap<>();
     private final Map<String, Supplier<Note>> lastWrites = new HashMap<>();
     private int calls;
@@ -48,7 +48,7 @@ public final class AccessNotes {
         this.steps = steps;
     }
 
-    /** Releases the objects of the application. */
+    /** Releases the application's objects. */
     public void clear() {
         objects.clear();
         lastWrites.replaceAll((variable, write) -> {
@@ -57,12 +57,15 @@ public final class AccessNotes {
         });
     }
 
-    /** Returns true if the current step has made any access or operation. */
+    /** Returns true if the current step has performed any access or operation. */
     public boolean hasAny() {
         return step == steps.getAsLong();
     }
 
-    /** Counts an access or an operation. Returns false once the step has had so many that it must be computing. */
+    /**
+     * Counts an access or an operation. Returns false once the step has performed so many that it must be a long
+     * computation.
+     */
     public boolean admits() {
         if (!hasAny()) {
             step = steps.getAsLong();
@@ -78,9 +81,9 @@ public final class AccessNotes {
     }
 
     /**
-     * Notes that the step has reached a branch.
+     * Records that the step has reached a branch.
      *
-     * @param place finds the place of the branch, which is slow
+     * @param place finds the branch's source location, which is slow
      */
     public void branch(boolean[] flags, int probe, Supplier<String> place) {
         String[] places = branches.computeIfAbsent(flags, any -> new String[flags.length]);
@@ -88,14 +91,14 @@ public final class AccessNotes {
         operation(places[probe]);
     }
 
-    /** Notes an operation whose memory is unknown. */
+    /** Records an operation on an unknown memory location. */
     public void operation(String place) {
         if (place.contains(":") && noted.add(place)) {
             notes.addLazily(() -> new Note(Note.Kind.LINE, Clause.NONE, "", new Note.Site(place, "")));
         }
     }
 
-    /** Notes the first read and the last write of a variable in a step. Must be called before the access. */
+    /** Records the first read and the last write of a variable in a step. Must be called before the access. */
     public void access(Access access, String variable, boolean writes, String place) {
         String about = variable + "#" + number(variable, access.target());
         Note.Site site = new Note.Site(place, "");
@@ -164,7 +167,7 @@ public final class AccessNotes {
         }
     }
 
-    /** Returns the text of a value that can be shown without running any code of the application. */
+    /** Returns the string form of a value that can be shown without running any application code. */
     private static Optional<String> text(Object value) {
         if (value instanceof String string) {
             return Optional.of('"' + Excerpt.ofValue(string) + '"');

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The effect of a call on an object that is not thread-safe. In case of doubt, the milder effect is assumed, to avoid
+ * The effect of a call on an object that is not thread-safe. When in doubt, the milder effect is assumed, to avoid
  * false alarms.
  */
 public enum CallEffect {
@@ -32,7 +32,7 @@ public enum CallEffect {
     private static final Set<String> REMOVING = names("remove removeFirst removeLast removeHead poll pollFirst pollLast"
             + " pollFirstEntry pollLastEntry pop dequeue clear sort delete deleteCharAt setLength subtractOne"
             + " $minus$eq $minus$minus$eq removeIf removeAll retainAll filterInPlace dequeueAll dropInPlace shuffle");
-    /** The methods of formats, matchers, digests, calendars and bit sets that keep their work in the object. */
+    /** The methods of formats, matchers, digests, calendars and bit sets that keep working state in the object. */
     private static final Set<String> WORKING = names("format parse parseObject applyPattern setTimeZone reset find"
             + " matches digest update setTime setTimeInMillis add set flip");
     /** The methods of maps and sets whose first argument is a key, and those that replace the value of that key. */
@@ -44,7 +44,7 @@ public enum CallEffect {
         return new HashSet<>(List.of(words.split(" ")));
     }
 
-    /** Returns false if a method of this name usually only reads. */
+    /** Returns false if a method with this name usually only reads. */
     public static boolean mayChange(String method) {
         return ADDING.contains(method) || REMOVING.contains(method) || WORKING.contains(method);
     }
@@ -73,7 +73,7 @@ public enum CallEffect {
     }
 
     /**
-     * Returns the effect of a method that adds or removes. A call that has nothing to do, such as the removal of an
+     * Returns the effect of a method that adds or removes. A call that changes nothing, such as removing an
      * absent key, only reads.
      */
     private static CallEffect ofMutator(Object receiver, String method, Object argument)
@@ -82,7 +82,7 @@ public enum CallEffect {
         if (present == null) {
             boolean idle = REMOVING.contains(method) ? isEmpty(receiver)
                     : method.endsWith("All") && addsNothing(receiver, argument);
-            // Scala's update replaces an element of a sequence, which threads may do for different indexes.
+            // Scala's update replaces a sequence element, which threads may safely do at different indexes.
             return idle || method.equals("update") ? READS : CHANGES;
         } else if (REMOVING.contains(method)) {
             return present ? CHANGES : READS;
@@ -129,7 +129,9 @@ public enum CallEffect {
         return receiver.getClass().getName().startsWith("java.util.Collections$Unmodifiable");
     }
 
-    /** Returns true if a subclass has methods of its own, other than the hook of a cache. These may take a lock. */
+    /**
+     * Returns true if a subclass declares its own methods, other than a cache's eviction hook. These may take a lock.
+     */
     private static boolean isOverridden(Access.OfCall call) {
         Class<?> library = UnsafeObjects.libraryClass(call.target().getClass());
         return Stream.<Class<?>>iterate(call.target().getClass(), type -> type != library, Class::getSuperclass)

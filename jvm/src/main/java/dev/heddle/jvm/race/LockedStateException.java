@@ -2,7 +2,7 @@ package dev.heddle.jvm.race;
 
 import dev.heddle.harness.delivery.Endpoint;
 
-/** Thrown in an observer, such as a property, that needs a lock of a suspended thread. An observer cannot wait. */
+/** Thrown in an observer, such as a property, that needs a lock held by a suspended thread. An observer cannot wait. */
 public final class LockedStateException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The variables that several actors, tasks or threads have touched, and the places at which their accesses conflict. A
- * variable is a field, or all objects of a class.
+ * The variables that several actors, tasks or threads have touched, and the source locations at which their accesses
+ * conflict. A variable is a field, or all objects of a class.
  */
 public final class NearMisses {
 
-    /** The number of objects of each variable whose last access is remembered. */
+    /** The number of objects per variable whose last access is remembered. */
     private static final int RECENT = 12;
 
     private final Set<String> shared;
@@ -28,7 +28,7 @@ public final class NearMisses {
         boolean written;
     }
 
-    /** The objects of a variable, the most recently used first. */
+    /** The objects of a variable, most recently used first. */
     private static final class Recent {
         final List<Use> uses = new ArrayList<>();
         final Set<String> conflictingPlaces = new HashSet<>();
@@ -56,7 +56,7 @@ public final class NearMisses {
         this.shared = shared;
     }
 
-    /** Records an access, and returns what is known about its variable and its place. */
+    /** Records an access, and returns what is known about its variable and source location. */
     public Sharing record(String variable, Object object, Object user, boolean writes, String place) {
         Recent recent = variables.get(variable);
         if (recent == null) {

@@ -9,14 +9,14 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The rules by which a data race becomes a failure, becomes a remark, or is ignored. */
+/** The rules that decide whether a data race is reported as a failure or a remark, or is ignored. */
 public final class RaceReports {
     private final Port port;
     private final ProjectSettings settings;
     private final Set<String> ignoredClasses = new HashSet<>();
     private Consumer<DataRace> onFailure;
 
-    /** Creates the rules that the project of a class loader has configured. */
+    /** Creates the rules configured by a class loader's project. */
     public RaceReports(Port port, ClassLoader loader) {
         this.port = port;
         settings = loader instanceof RewriterOwner own ? own.settings() : ProjectSettings.DEFAULT;
@@ -28,7 +28,7 @@ public final class RaceReports {
         onFailure = handler;
     }
 
-    /** Ignores the races whose accesses are all in the code of a class, such as the futures of a stand-in. */
+    /** Ignores races whose accesses are all in the given class, such as those in a fake's futures. */
     public void ignoreIn(Class<?> type) {
         ignoredClasses.add(type.getName());
     }
@@ -50,7 +50,7 @@ public final class RaceReports {
         return !side.stack().isEmpty() && ignoredClasses.contains(side.stack().get(0).getClassName());
     }
 
-    /** Forgets the classes that the last execution has ignored. */
+    /** Clears the classes ignored in the previous execution. */
     public void reset() {
         ignoredClasses.clear();
     }

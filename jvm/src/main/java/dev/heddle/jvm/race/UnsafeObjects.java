@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The objects of Java's and Scala's libraries that are not thread-safe, and the places of their creation. */
+/** The Java and Scala library objects that are not thread-safe, and where they were created. */
 public final class UnsafeObjects {
 
     private static final Pattern CONTAINER = Pattern.compile("java\\.lang\\.StringBuilder|java\\.util\\.(ArrayList"
@@ -23,7 +23,7 @@ public final class UnsafeObjects {
             + "|StringBuilder|(Hash|LinkedHash|Tree)(Map|Set)|AnyRefMap|ListMap)");
     private static final Pattern WITH_WORKING_STATE = Pattern.compile("java\\.(text\\.(SimpleDate|Decimal)Format"
             + "|util\\.(BitSet|GregorianCalendar|regex\\.Matcher)|security\\.MessageDigest\\$Delegate.*)");
-    /** The classes that pass calls on to another object, and the fields that hold that object. */
+    /** The classes that delegate to another object, and the fields that hold that object. */
     private static final Pattern VIEW = Pattern.compile("java\\.util\\.((Linked)?HashSet|TreeSet"
             + "|Collections\\$(Unmodifiable.*|Synchronized.*|SetFromMap))|(" + CONTAINER.pattern()
             + ")\\$(?!.*Entry$).+"
@@ -32,11 +32,11 @@ public final class UnsafeObjects {
     /** The values of {@link #offsets} for classes that are not views. */
     private static final long UNSAFE_ITSELF = -1;
     private static final long OTHER = -2;
-    /** The number of the first and of the latest objects of each place whose origin is kept. */
+    /** The number of earliest and latest objects per source location whose origin is kept. */
     private static final int KEPT = 64;
 
     /**
-     * The offset of each view's backing field. The keys are the names of classes, because the first use of a class's
+     * The offset of each view's backing field. The keys are class names, because the first use of a class's
      * identity hash may change an execution.
      */
     private final Map<String, Long> offsets = new HashMap<>();
@@ -48,7 +48,7 @@ public final class UnsafeObjects {
         this.outside = outside;
     }
 
-    /** Returns the object that is not thread-safe and holds the contents of a receiver, or null if there is none. */
+    /** Returns the non-thread-safe object that holds a receiver's contents, or null if there is none. */
     public Object behind(Object receiver) {
         if (receiver == null) {
             return null;
@@ -92,17 +92,17 @@ public final class UnsafeObjects {
                 .map(field -> Memory.offset(field.getDeclaringClass(), field.getName())).findFirst().orElse(OTHER);
     }
 
-    /** Returns a class of Java or Scala itself, or else the nearest such superclass. */
+    /** Returns the class if it is part of Java or Scala itself, or else its nearest such superclass. */
     static Class<?> libraryClass(Class<?> type) {
         return type.getName().matches("(java|scala)\\..*") ? type : libraryClass(type.getSuperclass());
     }
 
-    /** Returns true for an object that computes with its own fields, such as a format. */
+    /** Returns true for an object that keeps working state in its fields, such as a format. */
     static boolean hasWorkingState(Object target) {
         return WITH_WORKING_STATE.matcher(libraryClass(target.getClass()).getName()).matches();
     }
 
-    /** Records the place at which an object was created. Must be called outside of the simulation. */
+    /** Records the source location at which an object was created. Must be called outside of the simulation. */
     public void created(Object object, String place) {
         List<WeakReference<Object>> objects = created.computeIfAbsent(place, any -> new ArrayList<>());
         if (objects.size() == 3 * KEPT) {
@@ -111,7 +111,7 @@ public final class UnsafeObjects {
         objects.add(new WeakReference<>(object));
     }
 
-    /** Returns the place at which the target of an access was created. */
+    /** Returns the source location at which the target of an access was created. */
     public Optional<String> origin(Object target) {
         return created.keySet().stream().sorted().filter(place -> target != null
                 && created.get(place).stream().anyMatch(known -> known.refersTo(target))).findFirst();

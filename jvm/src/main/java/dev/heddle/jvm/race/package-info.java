@@ -1,2 +1,2 @@
-/** The accesses to memory that conflict with each other. Knows nothing about threads. */
+/** Conflicting memory accesses. This package knows nothing about threads. */
 package dev.heddle.jvm.race;

@@ -17,7 +17,7 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The rewriting that intercepts the calls and reads in a method, and makes its locks known to the simulation. */
+/** The transformation that intercepts the calls and reads in a method, and makes its locks known to the simulation. */
 final class CallSites implements Opcodes {
     private final Handlers handlers;
     private final Classes classes;
@@ -80,7 +80,7 @@ final class CallSites implements Opcodes {
         }
     }
 
-    /** Returns true if a call of this method is intercepted. */
+    /** Returns true if calls to this method are intercepted. */
     boolean intercepts(Handle method) {
         List<Type> values = Code.values(method.getOwner(), method.getDesc(),
                 method.getTag() == H_INVOKESTATIC || method.getTag() == H_NEWINVOKESPECIAL);
@@ -88,7 +88,7 @@ final class CallSites implements Opcodes {
                 || find(Interception.Kind.BEFORE_CALL, method.getOwner(), method.getName(), values) != null;
     }
 
-    /** Returns the interception of a native method of the JDK, or null. */
+    /** Returns the interception of a native JDK method, or null. */
     Interception findNative(String owner, String name, String descriptor, boolean isStatic) {
         for (Interception one : handlers.named(name)) {
             if (one.kind() == Interception.Kind.NATIVE && one.owner().equals(owner)
@@ -112,7 +112,7 @@ final class CallSites implements Opcodes {
         }
     }
 
-    /** Diverts an access to a static field of the JDK that belongs to a process; see {@link Intercept.Field}. */
+    /** Redirects an access to a per-process static JDK field; see {@link Intercept.Field}. */
     void divertField(MethodNode method, FieldInsnNode access) {
         for (Interception one : handlers.named(access.name)) {
             if (one.kind() == Interception.Kind.FIELD && one.owner().equals(access.owner)) {

@@ -14,14 +14,14 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Finds the methods of the application whose results go to a library, such as the loader of a cache. */
+/** A finder for application methods that return their results to a library, such as a cache loader. */
 final class Callbacks implements Opcodes {
 
     private Callbacks() {}
 
     /**
      * Returns the lambdas and referenced methods that a class passes directly to a library. If the class extends or
-     * implements a library's type, also returns its methods that have the name of an abstract method of that type.
+     * implements a library type, also returns its methods that share a name with an abstract method of that type.
      */
     static Set<MethodNode> of(ClassNode type, Classes classes) {
         Set<String> names = Stream.concat(Stream.ofNullable(type.superName), type.interfaces.stream())
@@ -41,7 +41,7 @@ final class Callbacks implements Opcodes {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns true if the first call after the creation of a lambda is a call of a library. */
+    /** Returns true if the first call after a lambda is created is a library call. */
     private static boolean goesToLibrary(InvokeDynamicInsnNode site, Classes classes) {
         AbstractInsnNode next = site;
         while (next != null && !(next instanceof MethodInsnNode)) {

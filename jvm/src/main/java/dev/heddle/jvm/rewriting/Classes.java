@@ -21,8 +21,8 @@ public final class Classes {
     private final Consumer<String> lookups;
 
     /**
-     * @param bytes returns the original bytes of a class by its name with slashes, or null
-     * @param scopes returns the scope of a class by its name with slashes
+     * @param bytes returns the original bytes of a class by internal name, or null
+     * @param scopes returns the scope of a class by internal name
      */
     public Classes(Function<String, byte[]> bytes, Function<String, Scope> scopes) {
         this(bytes, scopes, new ConcurrentHashMap<>(), name -> {});
@@ -42,7 +42,7 @@ public final class Classes {
         return new Classes(bytes, scopes, outlines, lookups);
     }
 
-    /** Returns these classes and one more, which no classpath has. */
+    /** Returns these classes plus one that is not on any classpath. */
     Classes with(String name, byte[] added, Scope scope) {
         return new Classes(other -> other.equals(name) ? added : bytes.apply(other),
                 other -> other.equals(name) ? scope : scopes.apply(other));
@@ -53,7 +53,7 @@ public final class Classes {
         return scopes.apply(name);
     }
 
-    /** Returns a class, or null if it is missing. Only enums and synthetic classes have their code. */
+    /** Returns a class, or null if it is missing. Only enums and synthetic classes include their code. */
     ClassNode outline(String name) {
         lookups.accept(name);
         Optional<ClassNode> known = outlines.get(name);
@@ -117,7 +117,7 @@ public final class Classes {
         return field(type.superName, instruction);
     }
 
-    /** Returns true for a volatile field of the application or a library, and for a volatile variable of Scala. */
+    /** Returns true for a volatile field of the application or a library, and for a volatile Scala variable. */
     boolean isVolatile(FieldInsnNode access) {
         Declared field = field(access);
         return field != null ? field.is(Opcodes.ACC_VOLATILE) : access.owner.startsWith("scala/runtime/Volatile");

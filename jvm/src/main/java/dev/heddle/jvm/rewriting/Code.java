@@ -22,15 +22,15 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Utilities that build and insert sequences of instructions. */
+/** Utilities that build and insert instruction sequences. */
 final class Code implements Opcodes {
     private static final Type OBJECT = Type.getType(Object.class);
-    /** The position of the minor and the major version in a class file. */
+    /** The offset of the minor and major version in a class file. */
     private static final int VERSION_OFFSET = 4;
 
     private Code() {}
 
-    /** Parses a class of any version. ASM refuses versions that are newer than itself, such as those of a new JDK. */
+    /** Parses a class of any version. ASM rejects versions that are newer than itself, such as those of a new JDK. */
     static ClassNode read(byte[] bytes, int options) {
         ClassNode type = new ClassNode();
         reader(bytes).accept(type, options);
@@ -39,12 +39,12 @@ final class Code implements Opcodes {
     }
 
     /**
-     * Returns the bytes of a changed class. Its constants keep the positions that they have in the original, because
-     * the JVM needs quadratic time to redefine a class whose constants have moved.
+     * Returns the bytes of a changed class. Its constants keep their original positions, because
+     * the JVM takes quadratic time to redefine a class whose constants have moved.
      */
     static byte[] write(ClassNode type, byte[] original) {
         ClassWriter writer = new ClassWriter(reader(original), ClassWriter.COMPUTE_MAXS);
-        // From Java 7 on, ASM takes the size of the stack from the frames, which the JVM drops from classes of the JDK.
+        // From Java 7 on, ASM takes the stack size from the frames, which the JVM drops from JDK classes.
         int version = type.version;
         type.version = Math.min(version & 0xFFFF, V1_6);
         type.accept(writer);
@@ -78,7 +78,7 @@ final class Code implements Opcodes {
         return values;
     }
 
-    /** Returns the cast that a handler's result needs to have the given type. */
+    /** Returns the cast that converts a handler's result to the given type. */
     static InsnList cast(Method handler, Type wanted) {
         return handler.getReturnType() == Object.class && !wanted.equals(OBJECT)
                 ? of(new TypeInsnNode(CHECKCAST, wanted.getInternalName()))
@@ -128,7 +128,9 @@ final class Code implements Opcodes {
         return list;
     }
 
-    /** Surrounds a method's body with instructions. If the body throws, {@code failed} runs, and not {@code after}. */
+    /**
+     * Surrounds a method's body with instructions. If the body throws, {@code failed} runs instead of {@code after}.
+     */
     static void surround(
             ClassNode type, MethodNode method, InsnList before, Supplier<InsnList> after, InsnList failed) {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {

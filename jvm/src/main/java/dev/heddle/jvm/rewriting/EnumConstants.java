@@ -20,12 +20,12 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * The rewriting that lets each process construct the constants of an enum for itself, although the constants keep their
+ * The transformation that lets each process construct an enum's constants for itself, although the constants keep their
  * identity.
  *
  * <p>The constants are allocated once. Each constructor gets a copy that is an ordinary method, and the enum's
- * initializer calls these copies on the existing objects. The fields of the constants belong to a process, like the
- * enum's static fields. An enum that consists only of literals is left as it is.
+ * initializer calls these copies on the existing objects. The fields of the constants are per-process, like the
+ * enum's static fields. An enum that consists only of literals is left unchanged.
  */
 public final class EnumConstants implements Opcodes {
     /** The name of the generated method that returns the class of each constant: {@code Class[] ()}. */
@@ -58,14 +58,14 @@ public final class EnumConstants implements Opcodes {
                 : belongsToProcess(type.superName);
     }
 
-    /** Returns false for an enum of Scala 3, whose constants are created by its companion object. */
+    /** Returns false for a Scala 3 enum, whose constants are created by its companion object. */
     private boolean allocatesItsConstants(ClassNode type) {
         return StaticFields.initializer(type) != null
                 && allocations(type).size()
                         == type.fields.stream().filter(field -> (field.access & ACC_ENUM) != 0).count();
     }
 
-    /** Returns true for a compiler's table for a switch on such an enum, whose creation initializes the enum. */
+    /** Returns true for a compiler-generated switch table for such an enum. Creating the table initializes the enum. */
     boolean isSwitchTable(String name) {
         ClassNode type = classes.outline(name);
         MethodNode initializer =

@@ -17,7 +17,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** The generator of classes whose methods only pass on their arguments. */
+/** The generator of classes whose methods only forward their arguments. */
 final class Forwarding implements Opcodes {
     private static final String OBJECT = "java/lang/Object";
     /** The class through which the JDK reaches the handlers, whose class loader it cannot see. */
@@ -28,7 +28,7 @@ final class Forwarding implements Opcodes {
     private Forwarding() {}
 
     /**
-     * Returns an implementation of an interface whose methods call the equally named methods of the JDK's internal
+     * Returns an implementation of an interface whose methods call the methods of the same name in the JDK's internal
      * {@code Unsafe}, which source code cannot name.
      *
      * @param lookup a lookup in the interface's package
@@ -76,7 +76,7 @@ final class Forwarding implements Opcodes {
         return isNew;
     }
 
-    /** Returns the instruction by which the JDK calls a handler. */
+    /** Returns the instruction with which the JDK calls a handler. */
     static MethodInsnNode callThroughBridge(Method handler) {
         return new MethodInsnNode(INVOKESTATIC, BRIDGE,
                 handler.getDeclaringClass().getSimpleName() + "$" + handler.getName(),

@@ -11,13 +11,13 @@ import org.objectweb.asm.Type;
 
 /** The methods that rewritten code calls. */
 public final class Handlers {
-    /** The flags of an access to a field. */
+    /** The field access flags. */
     public static final int WRITES = 1;
     public static final int VOLATILE = 2;
-    /** The text that replaces the name of a method if a collection is the argument of a call that reads it. */
+    /** The string that replaces the method name if a collection is the argument of a call that reads it. */
     public static final String READS_ALL = "";
 
-    /** The handlers that have no {@link Intercept} annotation, and are found by their names. */
+    /** The handlers that have no {@link Intercept} annotation, and are found by name. */
     enum Fixed {
         IS_SIMULATED("isSimulated"),
         ENTER_MONITOR("enterMonitor"),
@@ -55,8 +55,8 @@ public final class Handlers {
     private final Map<String, List<Interception>> byName = new HashMap<>();
 
     /**
-     * @param instructions the class that has the methods of {@link Fixed}
-     * @param intercepting the classes whose methods have annotations of {@link Intercept}
+     * @param instructions the class that declares the methods of {@link Fixed}
+     * @param intercepting the classes whose methods have {@link Intercept} annotations
      */
     public Handlers(Class<?> instructions, List<Class<?>> intercepting) {
         for (Fixed one : Fixed.values()) {
@@ -80,12 +80,12 @@ public final class Handlers {
         return all;
     }
 
-    /** Returns the handler that replaces the application's calls of a method of the JDK, or null. */
+    /** Returns the handler that replaces the application's calls to a JDK method, or null. */
     public Method insteadOf(Method member) {
         return handler(Interception.Kind.CALL, member);
     }
 
-    /** Returns the handler that precedes the application's calls of a method of the JDK, or null. */
+    /** Returns the handler that precedes the application's calls to a JDK method, or null. */
     public Method before(Method member) {
         return handler(Interception.Kind.BEFORE_CALL, member);
     }

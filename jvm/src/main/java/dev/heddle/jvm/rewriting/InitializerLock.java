@@ -21,21 +21,21 @@ public final class InitializerLock {
     private static final long POLL_NANOS = 200_000;
     private static final int IDLE_POLLS = 20_000;
 
-    /** The number of polls in a row without any work of the owner, after which it counts as blocked. */
+    /** The number of consecutive polls without progress after which the owner counts as blocked. */
     private final int maxIdlePolls;
     private final ToLongFunction<Thread> cpuNanos;
-    /** The thread of each initializer that the owner is in, the latest first. */
+    /** The thread of each initializer that the owner is running, most recent first. */
     private final Deque<Thread> runners = new ArrayDeque<>();
     /** A simulation, a thread outside of all simulations, or null. */
     private Object owner;
     private long changes;
-    /** True if a user has given up since the last change, so that the next user need not wait again. */
+    /** True if a caller has given up since the last change, so that the next caller need not wait again. */
     private volatile boolean stuck;
 
     /**
      * The work that the owner has done.
      *
-     * @param progress a number that grows if an initializer begins or ends, or a class is loaded
+     * @param progress a number that increases whenever an initializer starts or finishes, or a class is loaded
      */
     private record OwnerSample(long progress, long cpuNanos) {}
 
@@ -50,10 +50,10 @@ public final class InitializerLock {
     }
 
     /**
-     * Waits until no other user is in such an initializer, however slowly that user works.
+     * Waits until no other caller is in such an initializer, however slowly that caller runs.
      *
-     * @return false if the user has to go on without the lock, because the owner hangs or is blocked. The owner may
-     *     need a real lock that this user holds, such as that of a class which the JVM is initializing.
+     * @return false if the caller must continue without the lock, because the owner hangs or is blocked. The owner may
+     *     need a real lock that this caller holds, such as that of a class which the JVM is initializing.
      */
     public boolean acquire(Object user) {
         return tryAcquire(user) || !stuck && Watchdog.excusing(() -> awaitOwner(user));

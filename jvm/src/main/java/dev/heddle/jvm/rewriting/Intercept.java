@@ -4,13 +4,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
- * Annotations that make a public static method intercept a member of the JDK. An interception needs no other
+ * Annotations that make a public static method intercept a JDK member. An interception needs no other
  * declaration.
  *
  * <p>A member is named like {@code java.lang.Thread.sleep}. If its name differs between JDKs, the names are separated
  * by {@code |}. A name that ends with {@code ?} does not exist in every JDK. The intercepting method takes the
  * receiver, if there is one, and then the arguments. It may declare any reference type as {@code Object}. If several
- * methods fit a member, the method with the most parameters intercepts it.
+ * methods match a member, the method with the most parameters intercepts it.
  */
 public final class Intercept {
     private Intercept() {}
@@ -29,8 +29,8 @@ public final class Intercept {
     }
 
     /**
-     * Runs before each call, on every thread. The intercepting method may leave out the last parameters. For a
-     * constructor, it does not get the new object.
+     * Runs before each call, on every thread. The intercepting method may omit trailing parameters. For a
+     * constructor, it does not receive the new object.
      */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface BeforeCall {
@@ -40,7 +40,7 @@ public final class Intercept {
     }
 
     /**
-     * Replaces the body of a method. The intercepting method may leave out the last parameters. A native method is
+     * Replaces the body of a method. The intercepting method may omit trailing parameters. A native method is
      * replaced on every thread, because its original is lost.
      */
     @Retention(RetentionPolicy.RUNTIME)
@@ -54,26 +54,26 @@ public final class Intercept {
         String when() default "";
     }
 
-    /** Runs before the body of a method, on every thread. The intercepting method may leave out the last parameters. */
+    /** Runs before the body of a method, on every thread. The intercepting method may omit trailing parameters. */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface BeforeBody {
         String[] value();
     }
 
     /**
-     * Replaces the calls that the JDK makes to one of its native methods. The intercepting method may leave out the
-     * last parameters, and has the same result as the native method.
+     * Replaces the calls that the JDK makes to one of its native methods. The intercepting method may omit trailing
+     * parameters, and has the same return type as the native method.
      */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Native {
         String[] value();
 
-        /** The method that decides if a call is replaced; see {@link Body#when}. */
+        /** The method that decides whether a call is replaced; see {@link Body#when}. */
         String when() default "";
     }
 
     /**
-     * Diverts the JDK's accesses to one of its static fields of a reference type, on every thread. The intercepting
+     * Redirects the JDK's accesses to one of its static reference fields, on every thread. The intercepting
      * method takes the real value and the field's name, and returns the value that is read.
      */
     @Retention(RetentionPolicy.RUNTIME)
@@ -84,7 +84,7 @@ public final class Intercept {
         String assignedBy();
     }
 
-    /** Replaces the value that is read from a static field. The method gets the real value, on every thread. */
+    /** Replaces the value that is read from a static field. The method receives the real value, on every thread. */
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Read {
         String[] value();

@@ -7,10 +7,10 @@ import java.util.List;
 import org.objectweb.asm.Type;
 
 /**
- * One member of the JDK that is intercepted, as an annotation of {@link Intercept} describes it.
+ * One intercepted JDK member, as described by an {@link Intercept} annotation.
  *
- * @param owner the name of the member's class, with slashes
- * @param guard the method that decides if a body or call is replaced, or that assigns a field, or null
+ * @param owner the internal name of the member's class
+ * @param guard the method that decides whether a body or call is replaced, or that assigns a field, or null
  * @param required the declaration that must match in every JDK, or null
  */
 record Interception(
@@ -23,7 +23,7 @@ record Interception(
     /**
      * Returns the interceptions that the methods of a class declare.
      *
-     * @param defaultGuard the guard of a replaced body that names none
+     * @param defaultGuard the guard for a replaced body that does not specify one
      */
     static List<Interception> declaredBy(Class<?> type, Method defaultGuard) {
         List<Interception> found = new ArrayList<>();
@@ -87,14 +87,14 @@ record Interception(
         return fits;
     }
 
-    /** Returns true if the handler's result can stand for a result of this type. */
+    /** Returns true if the handler's result can be used as a result of this type. */
     boolean returns(Type result) {
         return handler.getReturnType() == Object.class
                 ? result.getSort() >= Type.ARRAY
                 : Type.getReturnType(handler).equals(result);
     }
 
-    /** Returns true if a parameter has the member's class. It then also accepts a receiver of a subclass. */
+    /** Returns true if a parameter's type is the member's class. It then also accepts a subclass as the receiver. */
     private boolean isReceiver(Class<?> parameter) {
         return Type.getInternalName(parameter).equals(owner);
     }

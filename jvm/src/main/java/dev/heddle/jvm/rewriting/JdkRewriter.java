@@ -26,7 +26,7 @@ import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 
-/** The rewriter of the JDK's classes in the running JVM. Threads outside of a simulation notice no difference. */
+/** The rewriter for JDK classes in the running JVM. Threads outside of a simulation notice no difference. */
 public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** The packages in which calls and locks are intercepted. */
     private static final Set<String> PACKAGES = Set.of("java/util/concurrent", "java/util/concurrent/locks",
@@ -35,7 +35,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** The package of the classes that run tasks. */
     private static final String TASKS = "java/util/concurrent/";
     /**
-     * Further classes in which calls and locks are intercepted, including their nested classes. They read clocks,
+     * Additional classes in which calls and locks are intercepted, including their nested classes. They read clocks,
      * hash objects or wait.
      */
     private static final Set<String> CALLERS = Set.of(
@@ -66,7 +66,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "sun/nio/fs/UnixUserDefinedFileAttributeView", "sun/nio/fs/UnixUserPrincipals");
 
     /**
-     * The class loaders that applications have created, each with its handler of failures. Their classes are rewritten
+     * The class loaders that applications have created, each with its failure handler. Their classes are rewritten
      * like {@link #CALLERS}.
      */
     private static final Map<ClassLoader, Function<Throwable, byte[]>> PLUGIN_LOADERS =
@@ -127,7 +127,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     /**
-     * Intercepts calls and locks in the classes that a loader of the application defines from now on.
+     * Intercepts calls and locks in the classes that an application-created loader defines from now on.
      *
      * @param onFailure returns the bytes that replace a class which cannot be rewritten
      */
@@ -139,7 +139,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         return installed != null;
     }
 
-    /** Throws an {@link IllegalStateException} unless all loaded classes of the JDK have been rewritten. */
+    /** Throws an {@link IllegalStateException} unless all loaded JDK classes have been rewritten. */
     public static void requireInstalled() {
         if (installed == null) {
             throw new IllegalStateException("Heddle's agent is not installed");
@@ -178,7 +178,10 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         type.getConstructors();
     }
 
-    /** Rewrites loaded classes. If the JVM refuses them, tries each by itself, because its error names no class. */
+    /**
+     * Rewrites loaded classes. If the JVM rejects them, retries them one by one, because its error does not name the
+     * class.
+     */
     private void retransform(Instrumentation jvm, Class<?>... types) throws UnmodifiableClassException {
         try {
             jvm.retransformClasses(types);
@@ -193,7 +196,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     /**
-     * Checks that each class which has been loaded so far was rewritten. Otherwise, the class runs uncontrolled.
+     * Checks that every class loaded so far was rewritten. Otherwise, the class runs uncontrolled.
      *
      * @throws IllegalStateException with the name of a class that was not
      */
@@ -226,7 +229,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                 + "; use an older JDK, from 17 on");
     }
 
-    /** Loads a class of the JDK, if this version has it, so that a missing member is noticed at once. */
+    /** Loads a JDK class, if this version has it, so that a missing member is noticed immediately. */
     private static void load(String name) {
         try {
             Class.forName(name.replace('/', '.'), false, ClassLoader.getPlatformClassLoader());
@@ -264,7 +267,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             }
             return name != null && isRewritten(loader, name) ? rewrite(name, bytes) : null;
         } catch (RuntimeException | Error e) {
-            // The JVM would ignore the exception of a transformer, and define the class unchanged.
+            // The JVM would ignore a transformer's exception and define the class unchanged.
             if (isPlugin) {
                 return PLUGIN_LOADERS.get(loader).apply(e);
             }
@@ -292,7 +295,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         ClassNode type = Code.read(bytes, 0);
         boolean caller = isCaller(type.name);
         for (MethodNode method : type.methods) {
-            // Initializers are not rewritten: they run once, so they must not keep a value of one process.
+            // Initializers are not rewritten: they run once, so they must not keep a process-specific value.
             if (method.instructions.size() > 0 && !method.name.equals("<clinit>")) {
                 if (caller) {
                     callSites.rewrite(type, method);
@@ -310,8 +313,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     /**
-     * Keeps a pool from treating the crash of its node as the failure of a task, after which it would run callbacks and
-     * further tasks. The {@code finally} blocks of the JDK still run, because they release locks that nodes share.
+     * Keeps a pool from treating a node crash as a task failure, after which it would run callbacks and
+     * further tasks. The JDK's {@code finally} blocks still run, because they release locks that nodes share.
      */
     private void passOnCrashes(MethodNode method) {
         Set<LabelNode> done = new HashSet<>();
@@ -350,7 +353,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
                     code.insert(new JumpInsnNode(IFEQ, original));
                     code.insert(call(one.guard(), values));
                     code.add(Code.cast(one.handler(), result));
-                    // The original body may begin with a frame of its own. The NOP keeps the two frames apart.
+                    // The original body may begin with its own frame. The NOP keeps the two frames apart.
                     code.add(Code.of(new InsnNode(result.getOpcode(IRETURN)), original,
                             new FrameNode(F_SAME, 0, null, 0, null), new InsnNode(NOP)));
                 }

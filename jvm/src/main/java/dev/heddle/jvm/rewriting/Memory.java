@@ -8,7 +8,7 @@ public interface Memory {
     Memory UNSAFE = Forwarding.toUnsafe(Memory.class, MethodHandles.lookup());
 
     /**
-     * Returns the position of a field of the JDK in its objects.
+     * Returns the offset of a field in a JDK class.
      *
      * @throws IllegalStateException if this JDK has no such field
      */

@@ -19,8 +19,8 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * The rewriting that turns method references such as {@code System::nanoTime} into lambdas, so that there is a call to
- * intercept.
+ * The transformation that turns method references such as {@code System::nanoTime} into lambdas, so that there is a
+ * call to intercept.
  */
 final class MethodReferences implements Opcodes {
     /** The position of the method among the arguments of the JDK's {@code LambdaMetafactory}. */
@@ -32,9 +32,9 @@ final class MethodReferences implements Opcodes {
     private MethodReferences() {}
 
     /**
-     * Replaces the intercepted method references of a class by lambdas.
+     * Replaces the intercepted method references of a class with lambdas.
      *
-     * @param isIntercepted gets the method, and true if the reference may be serializable
+     * @param isIntercepted receives the method and whether the reference may be serializable
      */
     static void expand(ClassNode type, BiPredicate<Handle, Boolean> isIntercepted) {
         for (MethodNode method : List.copyOf(type.methods)) {
@@ -60,7 +60,7 @@ final class MethodReferences implements Opcodes {
             values.set(i, captured[i]);
         }
         Type result = constructs ? Type.getObjectType(target.getOwner()) : Type.getReturnType(target.getDesc());
-        // Named like a compiler's lambda, because messages show it.
+        // Named like a compiler-generated lambda, because the name appears in messages.
         String name = "lambda$" + caller.name.replaceAll("^lambda\\$|[<>]", "") + "$ref" + type.methods.size();
         MethodNode lambda = new MethodNode(ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC, name,
                 Type.getMethodDescriptor(result, values.toArray(Type[]::new)), null, null);

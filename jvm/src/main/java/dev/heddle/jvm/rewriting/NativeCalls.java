@@ -22,7 +22,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * The rewriting that guards the calls that the JDK makes to its native methods; see {@link Intercept.Native}. A call
+ * The transformation that guards the JDK's calls to its native methods; see {@link Intercept.Native}. A call
  * {@code m(x)} becomes {@code guard(x) ? handler(x) : m(x)}.
  */
 final class NativeCalls implements Opcodes {
@@ -32,7 +32,7 @@ final class NativeCalls implements Opcodes {
         this.callSites = callSites;
     }
 
-    /** Returns a class of the JDK with its calls guarded. */
+    /** Returns a JDK class with its calls guarded. */
     byte[] rewrite(byte[] bytes) {
         ClassNode type = Code.read(bytes, ClassReader.EXPAND_FRAMES);
         for (MethodNode method : type.methods) {
@@ -66,14 +66,14 @@ final class NativeCalls implements Opcodes {
                 method.instructions.insertBefore(instruction, code);
                 InsnList after = Code.of(end);
                 after.add(frames.current());
-                // The next instruction may have a frame of its own. The NOP keeps the two frames apart.
+                // The next instruction may have its own frame. The NOP keeps the two frames apart.
                 after.add(new InsnNode(NOP));
                 method.instructions.insert(instruction, after);
             }
         }
     }
 
-    /** Returns the code that asks the guard, and then either jumps to {@code original} or calls the handler. */
+    /** Returns the code that checks the guard, and then either jumps to {@code original} or calls the handler. */
     private static InsnList branch(MethodNode method, MethodInsnNode call, Interception one, LabelNode original) {
         List<Type> values = Code.values(call.owner, call.desc, call.getOpcode() == INVOKESTATIC);
         int answer = method.maxLocals + values.stream().mapToInt(Type::getSize).sum();
@@ -88,7 +88,7 @@ final class NativeCalls implements Opcodes {
         return code;
     }
 
-    /** A visitor that follows the types of the local variables and of the stack through a method. */
+    /** A visitor that tracks the types of the local variables and of the stack through a method. */
     private static final class FrameTracker extends AnalyzerAdapter {
         private final Map<Label, LabelNode> nodes = new HashMap<>();
 
@@ -96,7 +96,7 @@ final class NativeCalls implements Opcodes {
             super(ASM9, type.name, method.access, method.name, method.desc, null);
             for (AbstractInsnNode instruction : method.instructions.toArray()) {
                 if (instruction.getOpcode() == NEW) {
-                    // A frame names an object that is not constructed yet by the label of its allocation.
+                    // A frame identifies an uninitialized object by the label of its allocation.
                     method.instructions.insertBefore(instruction, new LabelNode());
                 }
             }
@@ -117,7 +117,7 @@ final class NativeCalls implements Opcodes {
             return Code.of(new FrameNode(F_NEW, localTypes.length, localTypes, stackTypes.length, stackTypes));
         }
 
-        /** Returns the types with one entry for each value, instead of one for each slot. */
+        /** Returns the types with one entry per value instead of one per slot. */
         private Object[] compact(List<Object> slots) {
             List<Object> types = new ArrayList<>();
             for (int i = 0; i < slots.size(); i += slots.get(i) == LONG || slots.get(i) == DOUBLE ? 2 : 1) {

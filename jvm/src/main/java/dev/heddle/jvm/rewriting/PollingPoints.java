@@ -12,7 +12,7 @@ import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The rewriting that marks the places at which a method may be waiting in a loop. */
+/** The transformation that marks the points at which a method may be waiting in a loop. */
 final class PollingPoints implements Opcodes {
 
     private static final Set<String> POLLED =
@@ -26,7 +26,7 @@ final class PollingPoints implements Opcodes {
         this.classes = classes;
     }
 
-    /** Marks the end of each loop, and the operations by which a loop can notice another thread or the time. */
+    /** Marks the end of each loop, and the operations through which a loop can observe another thread or the clock. */
     void mark(MethodNode method) {
         AbstractInsnNode[] code = method.instructions.toArray();
         BitSet polls = new BitSet();

@@ -23,7 +23,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * The rewriting that marks the places at which one method can be preempted: locks, sends, operations of concurrent
+ * The transformation that marks the points at which a method can be preempted: locks, sends, operations on concurrent
  * classes, and accesses to files, fields, arrays, collections and other mutable objects.
  */
 final class PreemptionPoints implements Opcodes {
@@ -32,21 +32,21 @@ final class PreemptionPoints implements Opcodes {
     private static final Pattern MUTABLE = Pattern.compile("java/util/\\w*(Map|Set|List|Queue|Deque|Collection|Iterator"
             + "|Calendar)|java/lang/(Iterable|StringBuilder|Appendable)|java/text/\\w*Format|java/util/regex/Matcher"
             + "|java/security/MessageDigest|scala/collection/(mutable/.*|Iterator|Iterable\\w*|(Map|Set|Seq)(Ops)?)");
-    /** The methods of the JDK that go through a collection which is their argument. */
+    /** The JDK methods that iterate over a collection argument. */
     private static final Pattern TRAVERSING = Pattern.compile("java/util/\\w+\\.(<init>|copyOf|\\w+All)"
             + "|java/util/Collections\\.(sort|shuffle|max|min)|java/lang/String\\.(join|valueOf)");
     private static final Pattern COLLECTION =
             Pattern.compile("Ljava/(util/\\w*(Collection|List|Set|Map|Queue|Deque)|lang/Iterable);");
-    /** The classes that hold a local {@code var} which a Scala function has captured. */
+    /** The classes that hold a local {@code var} captured by a Scala function. */
     private static final Pattern CAPTURED_VARIABLE = Pattern.compile("scala/runtime/\\w+Ref");
-    /** The constructors that empty a file, and the other calls that read or change files. */
+    /** The constructors that truncate a file, and the other calls that read or change files. */
     private static final Pattern OPENS_FILE = Pattern.compile("java/io/File(OutputStream|Writer)\\.<init>");
     private static final Pattern USES_FILE = Pattern.compile("java/(nio/file/Files|nio/channels/FileChannel"
             + "|io/RandomAccessFile)\\..*|java/io/File(\\w+Stream|Reader|Writer)\\.(<init>|write|flush|close)"
             + "|java/io/File\\.(exists|isFile|isDirectory|length|delete|renameTo|createNewFile|mkdirs?|list\\w*)");
     private static final String BUILDER = "java/lang/StringBuilder";
     private static final Type OBJECT = Type.getType(Object.class);
-    /** The types on the stack of the elements that the instructions from IASTORE to SASTORE write. */
+    /** The stack types of the elements written by the instructions IASTORE through SASTORE. */
     private static final List<Type> ELEMENTS = List.of(Type.INT_TYPE, Type.LONG_TYPE, Type.FLOAT_TYPE, Type.DOUBLE_TYPE,
             OBJECT, Type.INT_TYPE, Type.INT_TYPE, Type.INT_TYPE);
 
@@ -57,9 +57,11 @@ final class PreemptionPoints implements Opcodes {
     /** For each object whose constructor has not been called yet, true if a copy of it stays on the stack. */
     private final Deque<Boolean> allocations = new ArrayDeque<>();
     private String place;
-    /** True in a constructor that must not pass on its object, because it has not called that of its superclass. */
+    /**
+     * True in a constructor that must not expose its object, because it has not yet called the superclass constructor.
+     */
     private boolean beforeSuper;
-    /** The number of string concatenations that have begun and not ended. Their builders are not shared. */
+    /** The number of string concatenations in progress. Their builders are not shared. */
     private int concatenations;
     /** Facts about the current line so far. */
     private boolean usesPrivateArray;
@@ -75,7 +77,7 @@ final class PreemptionPoints implements Opcodes {
         beforeSuper = method.name.equals("<init>");
     }
 
-    /** Returns true for a method reference such as {@code list::add}, which needs a source location of its own. */
+    /** Returns true for a method reference such as {@code list::add}, which needs its own source location. */
     static boolean isAccess(Handle target) {
         return target.getTag() != H_INVOKESTATIC && MUTABLE.matcher(target.getOwner()).matches();
     }
@@ -85,10 +87,10 @@ final class PreemptionPoints implements Opcodes {
     }
 
     /**
-     * Marks the places, and the creation of mutable objects. An initializer is never preempted.
+     * Marks the preemption points and the creation of mutable objects. An initializer is never preempted.
      *
-     * @param callback true if the method's result goes to a library. The library has no places of its own, so the
-     *     return is the last place at which the result can become stale.
+     * @param callback true if the method's result goes to a library. The library has no preemption points, so the
+     *     return is the last point at which the result can become stale.
      */
     void mark(boolean callback) {
         AbstractInsnNode[] code = method.instructions.toArray();
@@ -153,7 +155,7 @@ final class PreemptionPoints implements Opcodes {
 
     /**
      * Returns the code to insert before an instruction. In loops, marks arrays only on lines such as {@code
-     * counts[i]++}, so that computations keep their speed.
+     * counts[i]++}, so that computations stay fast.
      */
     private InsnList before(AbstractInsnNode instruction, boolean inLoop) {
         if (instruction instanceof FieldInsnNode field) {
@@ -172,7 +174,7 @@ final class PreemptionPoints implements Opcodes {
         return usesPrivateArray || inLoop && !updatesElement ? Code.of() : beforeElement(instruction.getOpcode());
     }
 
-    /** Returns no code unless the instruction reads or writes an element of an array. */
+    /** Returns no code unless the instruction reads or writes an array element. */
     private InsnList beforeElement(int opcode) {
         if (opcode >= IALOAD && opcode <= SALOAD) {
             return call(Handlers.Fixed.ELEMENT, new InsnNode(DUP2), flag(false));
@@ -260,7 +262,7 @@ final class PreemptionPoints implements Opcodes {
         return new InsnNode(value ? ICONST_1 : ICONST_0);
     }
 
-    /** Returns the call of a handler, whose last argument is the current place. */
+    /** Returns the call to a handler, whose last argument is the current source location. */
     private InsnList call(Handlers.Fixed handler, AbstractInsnNode... arguments) {
         InsnList code = Code.of(arguments);
         code.add(Code.of(new LdcInsnNode(place), Code.call(handlers.get(handler))));

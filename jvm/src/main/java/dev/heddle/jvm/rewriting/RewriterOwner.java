@@ -2,15 +2,15 @@ package dev.heddle.jvm.rewriting;
 
 import dev.heddle.harness.library.ProjectSettings;
 
-/** A class loader that rewrites its classes. Its rewriter also serves the classes that libraries generate in it. */
+/** A class loader that rewrites its classes. Its rewriter also handles the classes that libraries generate in it. */
 public interface RewriterOwner {
     ClassRewriter rewriter();
 
     ProjectSettings settings();
 
-    /** Returns the scope of a class that is named with dots. */
+    /** Returns the scope of a class by its dotted name. */
     Scope scope(String className);
 
-    /** Returns the loader's directories and jars, in the form of the property {@code java.class.path}. */
+    /** Returns the loader's directories and jars, in the format of the {@code java.class.path} property. */
     String classPath();
 }

@@ -4,14 +4,14 @@ package dev.heddle.jvm.rewriting;
 public enum Scope {
     /** The JDK. Only calls and locks are intercepted. */
     JDK,
-    /** The runtime of a language, or a tool. It is initialized once, and all processes share its static fields. */
+    /** A language runtime or a tool. It is initialized once, and all processes share its static fields. */
     RUNTIME,
     /**
      * The actor library. It is treated like a runtime, but the application can be preempted before each call to the
      * library.
      */
     FRAMEWORK,
-    /** A library of the application. Each process has its own static fields, and no code runs after a crash. */
+    /** A library that the application uses. Each process has its own static fields, and no code runs after a crash. */
     LIBRARY,
     /** The application itself, which can be preempted. */
     APPLICATION

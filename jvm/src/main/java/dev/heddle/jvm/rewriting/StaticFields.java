@@ -23,14 +23,14 @@ import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * The rewriting that gives each process its own values of a class's variables: its static fields, and the fields of an
- * enum's constants.
+ * The transformation that gives each process its own values of a class's variables: its static fields, and the fields
+ * of an enum's constants.
  *
- * <p>Each variable gets a getter and a setter, which use a cell of the running process, and all accesses become calls
- * of these. The class's initializer becomes an ordinary method, which runs when a process first uses the class.
+ * <p>Each variable gets a getter and a setter, which use the running process's cell, and all accesses become calls to
+ * them. The class's initializer becomes an ordinary method, which runs when a process first uses the class.
  */
 public final class StaticFields implements Opcodes {
-    /** The beginning of the names of all methods that rewriting adds to a class. */
+    /** The name prefix of all methods that rewriting adds to a class. */
     public static final String GENERATED_PREFIX = "heddle$";
     /** The class's former initializer: {@code void ()}. */
     public static final String INITIALIZE = GENERATED_PREFIX + "initialize";
@@ -39,7 +39,7 @@ public final class StaticFields implements Opcodes {
      * is the first letter of the variable's descriptor.
      */
     public static final String LAYOUT = GENERATED_PREFIX + "layout";
-    /** The beginnings of the names of a variable's static accessors. The name of the variable follows. */
+    /** The name prefixes of a variable's static accessors. The variable name follows. */
     public static final String GETTER = GENERATED_PREFIX + "get$";
     public static final String SETTER = GENERATED_PREFIX + "set$";
 
@@ -48,7 +48,7 @@ public final class StaticFields implements Opcodes {
     private static final Map<Integer, Integer> HANDLE_KINDS =
             Map.of(GETSTATIC, H_GETSTATIC, PUTSTATIC, H_PUTSTATIC, GETFIELD, H_GETFIELD, PUTFIELD, H_PUTFIELD);
     private static final String INITIALIZER = "<clinit>";
-    /** The number of characters that surely fit into one constant of a class file. */
+    /** The number of characters guaranteed to fit in one class file constant. */
     private static final int CONSTANT_LENGTH = 20_000;
 
     private final Handlers handlers;
@@ -94,7 +94,7 @@ public final class StaticFields implements Opcodes {
         return methodName.startsWith(GETTER) || methodName.startsWith(SETTER);
     }
 
-    /** Returns the variables of a class. Fields that the weaver has added are not among them. */
+    /** Returns the variables of a class. Fields added by the weaver are excluded. */
     private List<FieldNode> variables(ClassNode type) {
         ClassNode original = Objects.requireNonNullElse(classes.outline(type.name), type);
         return original.fields.stream().filter(field -> isVariable(original, field)).toList();
@@ -106,7 +106,7 @@ public final class StaticFields implements Opcodes {
                 : enums.belongsToProcess(type.name);
     }
 
-    /** Replaces a method's accesses to variables by calls, and initializes the classes of its native calls. */
+    /** Replaces a method's variable accesses with calls, and initializes the classes whose native methods it calls. */
     void divertAccesses(ClassNode type, MethodNode method) {
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             Classes.Declared declared = variableOf(instruction);
@@ -119,7 +119,7 @@ public final class StaticFields implements Opcodes {
         }
     }
 
-    /** Returns true for a call of a static native method, which has no body that could initialize its class. */
+    /** Returns true for a call to a static native method, which has no body that could initialize its class. */
     private boolean isNativeEntry(MethodInsnNode call) {
         if (call.getOpcode() != INVOKESTATIC || classes.scope(call.owner).compareTo(Scope.LIBRARY) < 0) {
             return false;
@@ -142,7 +142,7 @@ public final class StaticFields implements Opcodes {
     }
 
     /**
-     * Replaces a method's accesses to variables by dynamic calls. This is for the classes of another loader, which may
+     * Replaces a method's variable accesses with dynamic calls. This is for the classes of another loader, which may
      * turn out to have its own copy of a variable's class.
      */
     void linkAccesses(ClassNode type, MethodNode method) {

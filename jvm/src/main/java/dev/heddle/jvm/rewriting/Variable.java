@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 
 /**
- * A field of which each process has its own value: a static field, or a field of an enum's constant. The value is kept
+ * A field for which each process has its own value: a static field, or a field of an enum constant. The value is kept
  * in a <i>cell</i>, which is an array of length 1.
  *
  * @param access the field's flags in the class file
  * @param kind the first letter of the field's descriptor
- * @param constant the constant that has the field, or null for a static field
+ * @param constant the constant that owns the field, or null for a static field
  */
 public record Variable(Class<?> owner, String name, int access, char kind, Object constant) {
     private static final String PRIMITIVE_KINDS = "ZBSCIFJD";
@@ -24,7 +24,7 @@ public record Variable(Class<?> owner, String name, int access, char kind, Objec
      * Returns the variables that a class declares.
      *
      * @param layout see {@link StaticFields#LAYOUT}
-     * @param constant a constant to return its fields, or null to return the static fields
+     * @param constant the constant whose fields to return, or null to return the static fields
      */
     public static List<Variable> parse(Class<?> owner, String layout, Object constant) {
         return Stream.of(layout.split(";")).filter(entry -> !entry.isEmpty()).map(entry -> entry.split(" ", 3))

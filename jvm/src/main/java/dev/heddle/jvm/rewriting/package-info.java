@@ -1,2 +1,2 @@
-/** The rewriting of the JDK and of the code under test, so that their bytecode calls the simulation. */
+/** Bytecode rewriting that makes the JDK and the code under test call the simulation. */
 package dev.heddle.jvm.rewriting;

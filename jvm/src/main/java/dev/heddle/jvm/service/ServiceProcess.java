@@ -13,10 +13,10 @@ import dev.heddle.jvm.net.WaitQueue;
 import java.util.function.Function;
 
 /**
- * A server that Heddle runs in a simulated process, with the steps, the timers and the clock of that process. It has no
- * threads: its code runs in callbacks, which must not wait.
+ * A server that Heddle runs in a simulated process, using that process's steps, timers and clock. It has no
+ * threads: its code runs in callbacks, which must not block.
  *
- * @param owner the name that the server's steps have in schedules and explanations
+ * @param owner the name of the server's steps in schedules and explanations
  * @param portNumber the TCP port
  */
 public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portNumber) {
@@ -26,7 +26,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
         return new ServiceProcess(process, process.node().endpoint(), portNumber);
     }
 
-    /** Returns the server that a {@linkplain SimulatedProcess#startContainer container} consists of. */
+    /** Returns the server that runs as a {@linkplain SimulatedProcess#startContainer container}. */
     public static ServiceProcess inContainer(SimulatedProcess container, int portNumber) {
         Node node = container.node();
         return new ServiceProcess(
@@ -34,7 +34,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
                 portNumber);
     }
 
-    /** Suspends the calling main thread for good, so that its process goes on serving. */
+    /** Suspends the calling main thread permanently, so that its process keeps serving. */
     public static void serveForever() {
         new WaitingThreads().await(() -> false, WaitQueue.FOREVER);
     }
@@ -46,8 +46,8 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
     /**
      * Accepts connections.
      *
-     * @param accepts returns the code that runs each time a new connection has more bytes, or has ended
-     * @return the code that frees the port
+     * @param accepts returns the code that runs each time a new connection receives bytes or ends
+     * @return an action that frees the port
      */
     public Runnable listen(Function<Connection, Runnable> accepts) {
         return process.jvm().tcp().listen(process.node(), portNumber,
@@ -60,7 +60,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
     }
 
     /**
-     * Runs a part of a client's request in a later step, which the faults of calls can hit. If that part is lost, the
+     * Runs part of a client's request in a later step, which call faults can hit. If that part is lost, the
      * connection is reset before the code runs.
      */
     public void submitFor(Connection client, String name, Runnable code) {
@@ -108,7 +108,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
         return timer;
     }
 
-    /** The listener of one connection, which gives the server a step when there is something to read. */
+    /** The listener for one connection, which schedules a server step when there is something to read. */
     private static final class InputWatcher implements Runnable {
         private final ServiceProcess server;
         private final Connection connection;
@@ -129,7 +129,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
             scheduled = true;
             String name = "request-" + connection.remote().getPort();
             if (connection.peerNode() == server.process.node()) {
-                // Bytes within a machine arrive at once, so this step models their transit time.
+                // Bytes within a machine arrive immediately, so this step models their transit time.
                 server.submitFor(connection, name, this::read);
             } else {
                 Endpoint running = server.port().running();

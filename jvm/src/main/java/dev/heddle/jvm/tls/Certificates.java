@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The certificate authority that the processes of a scenario trust (RFC 5280). Its certificates are valid at any date.
- * All keys follow from constants, so they are the same in every run, and protect nothing.
+ * All keys are derived from constants, so they are the same in every run, and provide no security.
  */
 public final class Certificates {
     private static final String AUTHORITY = "Heddle simulation";
@@ -33,7 +33,7 @@ public final class Certificates {
     private static final String COMMON_NAME = "550403";
     private static final String ALTERNATIVE_NAMES = "551d11";
     private static final String BASIC_CONSTRAINTS = "551d13";
-    /** The tags of the fields of a certificate, and of the kinds of name. */
+    /** The tags for certificate fields and name types. */
     private static final int VERSION = 0xA0;
     private static final int EXTENSIONS = 0xA3;
     private static final int DNS_NAME = 0x82;
@@ -44,12 +44,14 @@ public final class Certificates {
 
     private Certificates() {}
 
-    /** Returns the certificate of the authority. */
+    /** Returns the CA certificate. */
     public static X509Certificate authority() {
         return (X509Certificate) issue(List.of("localhost")).getCertificateChain()[1];
     }
 
-    /** Returns a key with its certificate for some host names and IPv4 addresses, followed by the authority's. */
+    /**
+     * Returns a key with its certificate for the given host names and IPv4 addresses, followed by the CA certificate.
+     */
     public static KeyStore.PrivateKeyEntry issue(List<String> hosts) {
         return cached(ISSUED, hosts, () -> {
             KeyPair authority = keys(1);
@@ -66,7 +68,7 @@ public final class Certificates {
         });
     }
 
-    /** Returns the result of {@link #issue} as a file of the type PKCS12. */
+    /** Returns the result of {@link #issue} as a PKCS12 file. */
     public static byte[] keyStore(List<String> hosts, String password) {
         KeyStore.PrivateKeyEntry entry = issue(hosts);
         return cached(KEY_STORES, List.of(hosts, password), () -> {
@@ -84,7 +86,7 @@ public final class Certificates {
         return store;
     }
 
-    /** Computes a value once for all executions, so that it must not draw from the generator of any. */
+    /** Computes a value once for all executions, so it must not draw from any execution's generator. */
     private static <K, V> V cached(Map<K, V> cache, K key, Callable<V> factory) {
         return SimulatedJvm.outside(() -> cache.computeIfAbsent(key, missing -> {
             try {

@@ -13,7 +13,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 
-/** The server's end of a TLS connection, for code that must not wait. */
+/** The server's end of a TLS connection, for code that must not block. */
 public final class TlsServerStream {
     private static final byte[] NO_DATA = {};
 
@@ -21,14 +21,14 @@ public final class TlsServerStream {
     private final Consumer<byte[]> network;
     private ByteBuffer input = ByteBuffer.allocate(0);
 
-    /** @param network sends the bytes of the handshake */
+    /** @param network sends the handshake bytes */
     public TlsServerStream(SSLContext context, Consumer<byte[]> network) {
         this.network = network;
         engine = context.createSSLEngine();
         engine.setUseClientMode(false);
     }
 
-    /** Returns the context of a server with a certificate for a host. */
+    /** Returns a server context with a certificate for a host. */
     public static SSLContext contextOf(String host) throws GeneralSecurityException, IOException {
         char[] password = host.toCharArray();
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -53,7 +53,7 @@ public final class TlsServerStream {
         return data.toByteArray();
     }
 
-    /** Returns the records for some data, after those that the handshake needs. */
+    /** Returns the records for the given data, preceded by any that the handshake needs. */
     public byte[] encrypt(byte[] data) throws SSLException {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         ByteBuffer rest = ByteBuffer.wrap(data);

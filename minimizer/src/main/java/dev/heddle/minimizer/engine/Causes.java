@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Records at each step the data from which causes are computed after the execution. */
+/** A listener that records, at each step, the data from which causes are computed after the execution. */
 final class Causes implements StepListener {
     /** @param created the number of messages, timers and tasks that were created up to the end of the step */
     private record Performed(Action action, int node, int created) {}

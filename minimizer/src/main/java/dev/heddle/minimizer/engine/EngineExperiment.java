@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Replays candidates on a target. Opens one system for each size of the cluster, and reuses it. */
+/** An experiment that replays candidates on a target. It opens one system per cluster size, and reuses it. */
 public final class EngineExperiment implements Experiment {
     /** The cost of starting servers, in ordinary steps. */
     private static final int SERVER_START_STEPS = 60_000;
@@ -54,15 +54,15 @@ public final class EngineExperiment implements Experiment {
     private Predicate<Command> plausible = command -> true;
 
     /**
-     * @param targets returns the target with a number of nodes, or throws an {@link IllegalArgumentException} if there
-     *     is none
+     * @param targets returns the target with the given number of nodes, or throws an {@link IllegalArgumentException}
+     *     if there is none
      * @param invariants the ids of the invariants to check
      */
     public EngineExperiment(IntFunction<Target> targets, Set<String> invariants, RunOptions options) {
         this(targets, invariants, options, FreshExecutions.BY_DEFAULT);
     }
 
-    /** @param fresh the settings of random executions */
+    /** @param fresh the settings for random executions */
     public EngineExperiment(
             IntFunction<Target> targets, Set<String> invariants, RunOptions options, FreshExecutions fresh) {
         this.targets = targets;
@@ -72,8 +72,8 @@ public final class EngineExperiment implements Experiment {
     }
 
     /**
-     * Refuses the candidates in which a command of a schedule has moved to a node that the scenario may not have named
-     * for it. Returns this experiment.
+     * Rejects candidates that move one of the schedule's commands to a node that the scenario may not have named as its
+     * receiver. Returns this experiment.
      */
     public EngineExperiment keepingReceiversOf(Schedule original, Workload workload) {
         List<Command> sent = commands(original).toList();
@@ -151,7 +151,7 @@ public final class EngineExperiment implements Experiment {
                         ? SERVER_START_STEPS : 0));
     }
 
-    /** Returns the coordinator for a number of nodes, or null if the target does not support it. */
+    /** Returns the coordinator for the given number of nodes, or null if the target does not support it. */
     private Coordinator coordinator(int nodes) {
         if (!coordinators.containsKey(nodes)) {
             heartbeat.opens();

@@ -11,14 +11,14 @@ import dev.heddle.harness.strategy.StrategyFactory;
 import java.util.function.Function;
 
 /**
- * The settings of random executions: those of the search that found the violation.
+ * The settings for random executions: those of the search that found the violation.
  *
  * @param settings returns the settings for a target
  * @param limits the length of an execution
  */
 public record FreshExecutions(
         StrategyFactory strategies, Function<Target, FuzzSettings> settings, Limits limits) {
-    /** The settings of a search without options. */
+    /** The default search settings. */
     public static final FreshExecutions BY_DEFAULT = new FreshExecutions(
             Strategies.all().get(0),
             target -> new FuzzSettings(
@@ -31,7 +31,10 @@ public record FreshExecutions(
         return new FreshExecutions(strategies, target -> settings.withWorkload(target.workload()), limits);
     }
 
-    /** Returns the strategy of one execution, with its limits and its recovery phase. It has one round, to be short. */
+    /**
+     * Returns the strategy of one execution, with its limits and its recovery phase. It uses a single round to keep the
+     * execution short.
+     */
     Strategy strategy(Coordinator coordinator, NumberedExecution execution) {
         Strategy complete =
                 execution.strategy(strategies, settings.apply(coordinator.target()), coordinator, limits.withRounds(1));

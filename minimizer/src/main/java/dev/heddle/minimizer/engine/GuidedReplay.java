@@ -16,7 +16,9 @@ import dev.heddle.minimizer.Matching;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Replays a candidate leniently. Another message of the same kind may replace one that does not exist. */
+/**
+ * A strategy that replays a candidate leniently. Another message of the same kind may replace one that does not exist.
+ */
 final class GuidedReplay implements Strategy {
     private final List<Event> events;
     private final Matching matching;
@@ -84,7 +86,7 @@ final class GuidedReplay implements Strategy {
         return apply(event, channel.get(index), world);
     }
 
-    /** Returns the positions of the messages of an envelope's kind, among the first of a channel. */
+    /** Returns the positions of the messages of an envelope's kind, among the first messages in a channel. */
     private static List<Integer> sameKind(Channel channel, int first, Event.Envelope envelope) {
         String kind = EventShape.kind(envelope.text());
         return IntStream.range(0, first).filter(i -> EventShape.kind(channel.get(i).text()).equals(kind)).boxed()

@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A cache of the results of recovery phases (fault-free final phases), keyed by the preceding events.
+ * A cache of recovery phase results (fault-free final phases), keyed by the preceding events.
  *
- * <p>After equal events a deterministic target is in the same state, and a recovery phase leaves no choices. Many candidates
- * differ only in events that are not possible, and a recovery phase is often a hundred times longer than the rest.
+ * <p>After the same events, a deterministic target is in the same state, and a recovery phase leaves no choices. Many
+ * candidates differ only in events that are not possible, and a recovery phase is often a hundred times longer than the
+ * rest.
  */
 final class RecoveryPhases {
     private static final int MAX_EVENTS = 200_000;
@@ -26,7 +27,10 @@ final class RecoveryPhases {
     /** The events of the current execution up to its recovery phase, or null before that. */
     private Schedule begun;
 
-    /** Returns a strategy that follows another one, but ends the execution before a recovery phase with a known result. */
+    /**
+     * Returns a strategy that delegates to another one, but ends the execution before a recovery phase with a known
+     * result.
+     */
     Strategy skippingKnown(Strategy strategy, Header header) {
         begun = null;
         return world -> {
@@ -40,7 +44,7 @@ final class RecoveryPhases {
         };
     }
 
-    /** Returns the known result of the execution that has just ended, or else remembers and returns its own. */
+    /** Returns the cached result of the execution that has just ended, or else caches and returns the given one. */
     Execution result(Execution own) {
         if (begun != null && !known.containsKey(begun)) {
             if (events > MAX_EVENTS) {

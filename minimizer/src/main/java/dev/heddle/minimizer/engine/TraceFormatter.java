@@ -7,11 +7,11 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import java.util.List;
 
-/** Formats an execution as a trace file. */
+/** A formatter that renders an execution as a trace file. */
 public final class TraceFormatter {
     private TraceFormatter() {}
 
-    /** Returns the header, some lines as comments, and then every step. */
+    /** Returns the header, the given lines as comments, and then every step. */
     public static String text(Header header, List<String> words, ExecutionRecord execution) {
         StringBuilder text = new StringBuilder(
                 ScheduleFormat.write(new Schedule(header, List.of()), words.stream().map(String::strip).toList()));

@@ -9,7 +9,7 @@ import dev.heddle.minimizer.Proposals;
 import java.util.BitSet;
 import java.util.List;
 
-/** Removes runs of neighbouring events, from half of all events down to two: delta debugging (Zeller 2002). */
+/** A pass that removes runs of adjacent events, from half of all events down to two: delta debugging (Zeller 2002). */
 final class Chunks implements Pass {
     private final String name;
     private final int minEvents;
@@ -27,7 +27,7 @@ final class Chunks implements Pass {
     }
 
     /**
-     * Returns the pass that postpones deliveries until others need them. On a network that keeps the order of messages,
+     * Returns the pass that postpones deliveries until others need them. On a network that preserves message order,
      * an undelivered message blocks all later ones, so most of a long execution can be removed only this way.
      *
      * @param minEvents the minimum number of events for this pass to run

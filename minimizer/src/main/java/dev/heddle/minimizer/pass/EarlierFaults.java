@@ -10,15 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Moves a fault that waits for a call to the start of the last session. It then hits one of the session's first calls
- * at any time, so that the steps and events which only made the times fit can be removed.
+ * A pass that moves a fault that waits for a call to the start of the last session. The fault then hits one of the
+ * session's first calls regardless of timing, so that the steps and events that only served to align the timing can be
+ * removed.
  */
 final class EarlierFaults extends SweepPass {
     EarlierFaults() {
         super("earlier faults");
     }
 
-    /** Returns the index of the last start of a session before an index, or -1. */
+    /** Returns the index of the last session start before the given index, or -1. */
     static int lastSession(List<Event> events, int before) {
         int index = before - 1;
         while (index >= 0 && !(At.plain(events.get(index)) instanceof Command command && command.startsSession())) {

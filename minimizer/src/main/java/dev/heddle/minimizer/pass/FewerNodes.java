@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Removes one or two nodes from the cluster, with all events that concern them. The last nodes take over their names.
+ * A pass that removes one or two nodes from the cluster, with all events that involve them. The last nodes take over
+ * their names.
  *
- * <p>Two nodes are also removed at once, since a violation in four nodes may be possible in two but not in three.
+ * <p>It also tries removing two nodes together, since a violation with four nodes may be possible with two but not with
+ * three.
  */
 final class FewerNodes extends ListPass {
     FewerNodes() {

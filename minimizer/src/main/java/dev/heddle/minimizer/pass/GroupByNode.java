@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Moves events next to others of the same node, and commands to their deliveries, to make schedules readable. */
+/**
+ * A pass that moves events next to others of the same node, and commands next to their deliveries, to make schedules
+ * readable.
+ */
 final class GroupByNode extends SweepPass {
     GroupByNode() {
         super("order");
@@ -34,7 +37,7 @@ final class GroupByNode extends SweepPass {
         if (earlier >= 0 && earlier < index - 1) {
             candidates.add(moved(current, index, earlier + 1));
             if (later == index + 1 && nextOfNode(steps, later) < steps.size()) {
-                // Of two neighbors, both must leave to save a switch between nodes.
+                // Two adjacent events must both move to save a switch between nodes.
                 List<Event> parted = new ArrayList<>(candidates.get(0).schedule().events());
                 parted.add(nextOfNode(steps, later) - 1, parted.remove(later));
                 candidates.add(Candidate.of(current, parted, Matching.EQUAL));

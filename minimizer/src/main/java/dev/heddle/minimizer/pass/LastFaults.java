@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps only the last few events, and tries them on a system that has just started.
+ * A pass that keeps only the last few events, and tries them on a system that has just started.
  *
  * <p>Earlier faults often only decide which node has a role, or the phase of the periodic timers. Removing them one by
- * one changes both, so this pass also tries other names for the nodes, and other seeds.
+ * one changes both, so this pass also tries other node names and other seeds.
  */
 final class LastFaults extends ListPass {
 
     private static final int MAX_KEPT = 4;
     private static final int SEEDS = 4;
-    /** The time of the first event that is kept, unless it is earlier already. */
+    /** The time of the first event that is kept, unless it is already earlier. */
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     LastFaults() {

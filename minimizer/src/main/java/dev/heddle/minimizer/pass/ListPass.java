@@ -8,7 +8,7 @@ import dev.heddle.minimizer.Proposals;
 import java.util.Iterator;
 import java.util.List;
 
-/** A pass with a short list of candidates, which is derived again after each success. */
+/** A pass with a short list of candidates, which is recomputed after each success. */
 abstract class ListPass implements Pass {
     private final String name;
 

@@ -7,7 +7,10 @@ import dev.heddle.minimizer.Matching;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Replaces faults by {@linkplain Event#milderForms milder} ones, such as a partition by a connection reset. */
+/**
+ * A pass that replaces faults with {@linkplain Event#milderForms milder} ones, such as a partition with a connection
+ * reset.
+ */
 final class MilderFaults extends SweepPass {
     MilderFaults() {
         super("milder faults");

@@ -8,7 +8,7 @@ import dev.heddle.minimizer.Matching;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Replaces a recovery phase by its events, so that other passes can remove them. */
+/** A pass that replaces a recovery phase with its events, so that other passes can remove them. */
 final class NoRecoveryPhase extends ListPass {
     NoRecoveryPhase() {
         super("no recovery phase");

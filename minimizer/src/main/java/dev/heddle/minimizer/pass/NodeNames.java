@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Renames nodes and clients in the order of their first events, and merges clients. */
+/** A pass that renames nodes and clients in the order of their first events, and merges clients. */
 final class NodeNames extends ListPass {
     private static final String AFTER_BOOTS = "c";
 

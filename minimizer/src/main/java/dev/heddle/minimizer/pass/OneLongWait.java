@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Replaces all deviations of a test's order by a long wait of a single step. */
+/** A pass that replaces all deviations from a test's default schedule with one long delay of a single step. */
 final class OneLongWait extends ListPass {
     private static final int MAX_STEPS = 20;
     private static final int MICROS = 5_000;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The passes of the minimizer. To add one, implement {@link Pass} and list it in one of the plans. */
+/** The minimizer's passes. To add one, implement {@link Pass} and list it in one of the plans. */
 public final class Passes {
     /** Executions with fewer events need no postponing. */
     private static final int LONG = 60;
@@ -31,9 +31,9 @@ public final class Passes {
     }
 
     /**
-     * Returns the passes for the deviations of a test from its default schedule.
+     * Returns the passes for a test's deviations from its default schedule.
      *
-     * @param fixedOrder the steps of the test in that order
+     * @param fixedOrder the test's steps in that schedule
      */
     public static List<Pass> ofTest(List<StepId> fixedOrder) {
         return List.of(Chunks.removed(), new Singles(), new OneLongWait(fixedOrder));

@@ -13,10 +13,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Inserts events that could have happened, and may remove one and move one. */
+/** A mutation that inserts events that could have happened, and may also remove one event and move one. */
 final class RandomEdits implements Mutation {
     private static final int MAX_INSERTIONS = 3;
-    /** The probability of a removal after an insertion. Without one, a shrunk execution needs all its events. */
+    /**
+     * The probability of a removal after an insertion. Without an insertion, a shrunk execution needs all its events.
+     */
     private static final double REPLACEMENT = 0.4;
     /** The probability that an inserted event is a fault, if faults are allowed. */
     private static final double FAULT = 0.15;

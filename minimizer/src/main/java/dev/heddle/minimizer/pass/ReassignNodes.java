@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Reassigns events to other nodes, within a random range: one node takes over the events of another, or two or three
- * nodes swap theirs. Two elections won by two nodes may become two elections won by the same node.
+ * A mutation that reassigns events to other nodes, within a random range: one node takes over the events of another, or
+ * two or three nodes swap theirs. Two elections won by two nodes may become two elections won by the same node.
  *
  * <p>A node that takes over events may be one that was removed from the cluster before, since the smallest cluster does
  * not always have the shortest execution.

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Creates candidates without some events of an execution. */
+/** A factory for candidates that omit some of an execution's events. */
 final class Removal {
     private Removal() {}
 

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes some interventions, and gives the others new times and latencies.
+ * A mutation that removes some interventions, and gives the others new times and latencies.
  *
  * <p>A fault may have to hit a window of microseconds. Removing an earlier command moves that window, so shrinking
  * alone keeps commands that only fill time.
@@ -37,7 +37,7 @@ final class Retime implements Mutation {
             long gap = timed.atNanos() - before;
             before = timed.atNanos();
             boolean fixed = event.last() || event instanceof Settle.NextRound;
-            // Remove a fault less often than a command, because faults rarely only fill time.
+            // Remove a fault less often than a command, because faults are rarely just filler.
             if (!fixed && rng.chance(event.faultFree() ? share : share / current.events().size())) {
                 continue;
             }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Rounds the times of interventions and of the schedule's end. */
+/** A pass that rounds the times of interventions and of the schedule's end. */
 final class RoundTimes extends SweepPass {
     private static final long LARGEST_UNIT = 10_000_000_000L;
     private static final long SMALLEST_UNIT = 1000;

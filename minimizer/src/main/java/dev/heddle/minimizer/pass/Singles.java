@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes single events, and each fault together with the event that ends it. If this pass finds nothing, the execution
- * is 1-minimal.
+ * A pass that removes single events, and each fault together with the event that ends it. If this pass finds nothing,
+ * the execution is 1-minimal.
  */
 final class Singles extends SweepPass {
     Singles() {

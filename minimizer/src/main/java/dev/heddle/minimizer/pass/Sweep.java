@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
 
 /**
- * The candidates for each position of an execution, from the last to the first, since late events have fewer
+ * The candidates for each position of an execution, from last to first, since late events have fewer
  * consequences. With a random order it starts anywhere and may go forward. After a success it continues at the same
  * position.
  */

@@ -13,8 +13,8 @@ import dev.heddle.minimizer.Proposals;
 import java.util.Iterator;
 
 /**
- * Removes all events of one kind, such as all partitions. Most kinds have nothing to do with a violation, and their
- * events are spread over the schedule, so delta debugging would need many more replays for them.
+ * A pass that removes all events of one kind, such as all partitions. Most kinds have nothing to do with a violation,
+ * and their events are spread over the schedule, so delta debugging would need many more replays for them.
  */
 final class WholeKinds implements Pass {
     @Override

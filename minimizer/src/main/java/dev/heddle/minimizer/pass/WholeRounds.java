@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Removes whole rounds, and moves the later events forward. It first keeps only the last round, which has the
- * violation. If that fails, it tries once to remove each earlier round.
+ * A pass that removes whole rounds, and moves the subsequent events earlier. It first keeps only the last round, which
+ * contains the violation. If that fails, it tries once to remove each earlier round.
  */
 final class WholeRounds implements Pass {
     private static final long SECOND = 1_000_000_000;
@@ -38,7 +38,7 @@ final class WholeRounds implements Pass {
     public Proposals propose(Execution start, Rng order) {
         return new Proposals() {
             private Execution current = start;
-            /** The number of leading rounds that have not been removed singly yet. */
+            /** The number of leading rounds that have not yet been removed individually. */
             private int untried = starts(start.events()).size() - 1;
             private Iterator<List<Event>> remaining = without(start.events(), 0, untried > 1 ? untried : 0);
 
@@ -61,9 +61,9 @@ final class WholeRounds implements Pass {
     }
 
     /**
-     * Returns variants without the rounds in {@code [first, end)}. The later events take the place of those rounds. Or
-     * they leave the time of one round empty, because the system may need it to start. Or they keep their times, on
-     * which their latencies depend.
+     * Returns variants without the rounds in {@code [first, end)}. The later events either take the place of those
+     * rounds, leave a one-round gap (which the system may need for startup), or keep their times, on which their
+     * latencies depend.
      */
     private static Iterator<List<Event>> without(List<Event> events, int first, int end) {
         if (first == end) {
@@ -76,7 +76,7 @@ final class WholeRounds implements Pass {
         long freeNanos = first == 0 ? readyNanos(events) : events.get(from).atNanos();
         long keptNanos = events.get(to).atNanos();
         return Stream.of(freeNanos, events.get(starts.get(first + 1)).atNanos(), keptNanos)
-                // Whole seconds keep the times readable, and the phase of most periodic timers.
+                // Whole seconds keep the times readable, and preserve the phase of most periodic timers.
                 .map(nanos -> (keptNanos - nanos) / SECOND * SECOND).distinct()
                 .map(shift -> Stream.concat(before.stream(), events.stream().skip(to + 1)
                         .map(event -> new At(event.atNanos() - shift, At.plain(event)))).toList())

@@ -1,2 +1,2 @@
-/** The passes of the minimizer, one class each, listed in {@link dev.heddle.minimizer.pass.Passes}. */
+/** The minimizer's passes, one class each, listed in {@link dev.heddle.minimizer.pass.Passes}. */
 package dev.heddle.minimizer.pass;

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The mapping from a bug's needs to options. Scenario options are enabled automatically with the bug. Command-line
- * options are left to the user, because they select the cluster size and the fault model.
+ * The mapping from a bug's requirements to options. Scenario options are enabled automatically with the bug.
+ * Command-line options are left to the user, because they select the cluster size and the fault model.
  */
 final class Needs {
     private static final Map<Need, String> OPTIONS = Map.of(

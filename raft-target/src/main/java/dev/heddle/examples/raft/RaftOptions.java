@@ -9,12 +9,12 @@ import java.time.Duration;
  * The scenario's options for features beyond Figure 2; all are off by default.
  *
  * @param preVote servers ask for pre-votes
- * @param checkQuorum leaders that reach no majority step down
+ * @param checkQuorum leaders that cannot reach a majority step down
  * @param fastBackup leaders skip a whole term after a mismatch
  * @param lease leaders serve reads under a lease
  * @param compaction servers replace applied entries with snapshots
  * @param clients the kind of requests that clients send
- * @param admin true if clients also change the membership and transfer the leadership
+ * @param admin true if clients also change the membership and transfer leadership
  */
 record RaftOptions(
         Switch preVote,
@@ -82,7 +82,7 @@ record RaftOptions(
         return preVote == Switch.ON && checkQuorum == Switch.ON;
     }
 
-    /** Returns the features for an execution, which are equal on all of its nodes. */
+    /** Returns the features for an execution, which are the same on all of its nodes. */
     RaftFeatures features(long executionSeed) {
         Rng draws = new Rng(executionSeed);
         RaftFeatures features = RaftFeatures.figure2()

@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A cluster of the bundled Raft with clients that append words. Features beyond Figure 2 are optional. */
+/** A cluster running the bundled Raft, with clients that append words. Features beyond Figure 2 are optional. */
 public final class RaftScenario {
     /** The cluster size limit, because sets of servers are stored as bit masks in a {@code long}. */
     private static final int MAX_SERVERS = Long.SIZE;
@@ -39,7 +39,7 @@ public final class RaftScenario {
     private final List<TargetFactory.Bug> bugs;
     private final Function<List<String>, Rules> rules;
 
-    /** Creates a scenario with the bugs of {@link Bug}. */
+    /** Creates a scenario with the bugs listed in {@link Bug}. */
     public RaftScenario() {
         this(Stream.of(Bug.values()).map(Needs::seeded).toList(),
                 ids -> new Rules(ids.stream().map(Bug::of).toList()));

@@ -55,7 +55,7 @@ public final class Outbox implements Effects {
         answers.add(new Ticketed(ticket, answer));
     }
 
-    /** Returns the replies in the order in which they were given. */
+    /** Returns the replies in the order they were added. */
     List<Ticketed> answers() {
         return answers;
     }

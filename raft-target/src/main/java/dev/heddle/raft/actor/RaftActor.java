@@ -24,12 +24,12 @@ import java.util.Random;
 
 /**
  * An actor that runs one server of a Raft cluster. It makes the state of {@link Raft} durable, and only then sends
- * messages, sets timers, applies committed entries and answers clients.
+ * messages, sets timers, applies committed entries and replies to clients.
  *
  * <p>It accepts {@link RaftMessage} from other servers, and {@link ClientCommand},
  * {@link ClientRead}, {@link ChangeMembership} and {@link TransferLeadership} from clients, which receive a
- * {@link ClientReply}. It stops if its storage throws a {@link StorageException}. Exceptions of the state machine are
- * left to the supervisor; a restarted server continues from its storage.
+ * {@link ClientReply}. It stops if its storage throws a {@link StorageException}. Exceptions from the state machine are
+ * left to the supervisor; a restarted server recovers from its storage.
  */
 public final class RaftActor extends AbstractActorWithTimers {
 
@@ -152,8 +152,8 @@ public final class RaftActor extends AbstractActorWithTimers {
     }
 
     /**
-     * Ends a step. The order matters: effects must wait until the state is durable (Figure 2), and clients are
-     * answered only after their entries have been applied (§5.3).
+     * Ends a step. The order matters: effects must wait until the state is durable (Figure 2), and clients receive
+     * replies only after their entries have been applied (§5.3).
      */
     private void finish(RaftState before, RaftState after) {
         if (!makeDurable(before, after)) {

@@ -12,13 +12,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/** The clients that wait for a leader's reply, in the order of their requests. */
+/** The clients waiting for a leader's reply, in request order. */
 final class WaitingClients {
 
     /** A client whose entry has been appended. A membership change is complete when a later entry is applied. */
     private record Waiting(long index, long term, boolean change, ActorRef client) {}
 
-    /** A client that waits for a read or, if {@code read} is null, for a membership change to be appended. */
+    /** A client waiting for a read or, if {@code read} is null, for a membership change to be appended. */
     private record Request(ClientRead read, ActorRef client) {}
 
     private final List<Waiting> waiting = new ArrayList<>();
@@ -35,7 +35,9 @@ final class WaitingClients {
         waiting.add(new Waiting(before.log().lastIndex() + 1, before.currentTerm(), false, client));
     }
 
-    /** Adds a client that waits for a read, or for a membership change if {@code read} is null. Returns its ticket. */
+    /**
+     * Adds a client that is waiting for a read, or for a membership change if {@code read} is null. Returns its ticket.
+     */
     long register(ClientRead read, ActorRef client) {
         requests.put(++lastTicket, new Request(read, client));
         return lastTicket;
@@ -52,7 +54,7 @@ final class WaitingClients {
     }
 
     /**
-     * Answers the clients whose index has been applied. An entry of another term at that index means that a later
+     * Replies to the clients whose index has been applied. An entry from another term at that index means that a later
      * leader has replaced the client's entry, which can no longer be committed. If a snapshot covers the index, the
      * outcome is unknown and the client gets no reply.
      *

@@ -1,6 +1,6 @@
 package dev.heddle.raft.client;
 
-/** The algorithm's answer to a pending read or membership change. A ticket number identifies the request. */
+/** The algorithm's response to a pending read or membership change. A ticket number identifies the request. */
 public sealed interface Answer {
 
     /** A reply without details. */
@@ -11,9 +11,9 @@ public sealed interface Answer {
         NOT_LEADER
     }
 
-    /** The membership change was appended at this index of the log (§6). */
+    /** The membership change was appended at this log index (§6). */
     record Appended(long index) implements Answer {}
 
-    /** The leader refuses the request; nothing was changed. */
+    /** The leader rejected the request; nothing was changed. */
     record Refused(String reason) implements Answer {}
 }

@@ -47,7 +47,7 @@ public sealed interface ClientReply {
         }
     }
 
-    /** The leader refuses the request for this reason; nothing was changed. */
+    /** The leader rejected the request for the given reason; nothing was changed. */
     record Refused(String reason) implements ClientReply {
         @Override
         public String toString() {
@@ -55,7 +55,7 @@ public sealed interface ClientReply {
         }
     }
 
-    /** The leader has begun to transfer its leadership. The transfer can still fail. */
+    /** The leader has started transferring leadership. The transfer can still fail. */
     record TransferBegun(String to) implements ClientReply {
         @Override
         public String toString() {

@@ -1,6 +1,6 @@
 package dev.heddle.raft.client;
 
-/** An administrator's request to transfer the leadership to another server (thesis §3.10). */
+/** An administrator's request to transfer leadership to another server (thesis §3.10). */
 public record TransferLeadership(String to) {
 
     @Override

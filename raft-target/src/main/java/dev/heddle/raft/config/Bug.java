@@ -19,13 +19,13 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * A known defect of Raft implementations: one wrong decision in {@link Rules}. The first eight were found in akka-raft
+ * A known defect in Raft implementations: one wrong decision in {@link Rules}. The first eight were found in akka-raft
  * by the study "Fuzzing Raft for Fun and Publication"; each of the others cites its source.
  */
 public enum Bug {
     /** A server that also grants a retried RequestVote is counted twice. */
     RAFT_45("a candidate counts grants instead of voters, so a voter that grants twice counts twice"),
-    /** Voters of an earlier term may vote for another candidate in the current term. */
+    /** Servers that granted their vote in an earlier term may vote for another candidate in the current term. */
     RAFT_46("a candidate counts votes that were granted in an earlier term"),
     /** A server that forgets its vote can vote for a second candidate in the same term. */
     RAFT_56("a server forgets its vote when it hears from the leader of its term"),
@@ -47,8 +47,8 @@ public enum Bug {
     /** The vote is granted without comparing the logs (§5.4.1). Seen in openraft#1220. */
     STEP_DOWN_GRANTS("a leader or candidate that steps down for a newer term also grants its vote"),
     /**
-     * A later leader can overwrite an entry of an earlier term that a majority stores (§5.4.2, Figure 8). Seen in
-     * logcabin#44.
+     * A later leader can overwrite an entry from an earlier term even if a majority has stored it (§5.4.2, Figure 8).
+     * Seen in logcabin#44.
      */
     COMMIT_PRIOR_TERM("the leader commits entries of earlier terms by counting replicas"),
     /** Entries after the prefix known to match may come from a deposed leader. Seen in databend#3914. */
@@ -56,9 +56,9 @@ public enum Bug {
     /** The entries are sent with prevLogIndex 0, so the follower stores them from index 1. Seen in openraft#1795. */
     APPEND_AFTER_READ_ERROR("a leader that cannot read the next entry sends later ones without a previous index",
             COMPACTION),
-    /** Entries that a leader does not know to be committed may be committed already. Seen in CCF#5674. */
+    /** Entries may already be committed without the leader knowing it. Seen in CCF#5674. */
     COMMITTED_LOST_ON_STEPDOWN("a leader that steps down drops the entries it does not know to be committed"),
-    /** The state machine starts empty and stays behind. Seen in openraft#1246. */
+    /** The state machine starts empty and does not catch up. Seen in openraft#1246. */
     NO_REAPPLY_AFTER_RESTART("a restarted server does not apply the entries in its log"),
     /** Acknowledged entries after the snapshot are lost. Seen in camunda#6092. */
     SNAPSHOT_OLDER_THAN_LOG("a snapshot replaces the whole log, even a log that is further ahead",
@@ -75,7 +75,7 @@ public enum Bug {
     CAMPAIGN_UNAPPLIED_CONFIG("a candidate uses the membership it has applied, not the latest in its log",
             MEMBERSHIP_CHANGES),
     /**
-     * Two competing single-server changes can have disjoint majorities. Seen in Ongaro's report to raft-dev of
+     * Two competing single-server changes can have disjoint majorities. Seen in Ongaro's report to raft-dev on
      * 2015-07-10.
      */
     SINGLE_SERVER_CHANGE("the membership changes one server at a time before the leader has committed in its term",
@@ -86,9 +86,11 @@ public enum Bug {
     /** The cluster may need the log of a removed server to elect a leader (thesis §4.2.2). Seen in etcd#10563. */
     REMOVE_LEADER_WEDGES("a server that is being removed no longer stands for election",
             MEMBERSHIP_CHANGES, TWO_SERVERS),
-    /** A new leader may not know all entries that the previous leader committed. Seen in etcd#7331 and tikv#9239. */
+    /**
+     * A new leader may not know about all entries that the previous leader committed. Seen in etcd#7331 and tikv#9239.
+     */
     READ_INDEX_BEFORE_COMMIT("a leader serves reads before it has committed an entry of its term", READS_AND_RETRIES),
-    /** A deposed leader does not know the entries that a later leader has committed. Seen in d-engine#381. */
+    /** A deposed leader does not know about the entries that a later leader has committed. Seen in d-engine#381. */
     READ_BEFORE_QUORUM("a leader serves reads before a majority has confirmed that it leads",
             READS_AND_RETRIES, THREE_SERVERS),
     /**
@@ -97,10 +99,11 @@ public enum Bug {
      */
     STALE_READ_INDEX_CONTEXT("late replies to an earlier round of heartbeats confirm a read",
             READS_AND_RETRIES, THREE_SERVERS),
-    /** One badly connected server repeatedly deposes the leader. Described by Howard and Abraham in 2020. */
+    /** One poorly connected server repeatedly deposes the leader. Described by Howard and Abraham in 2020. */
     NO_PREVOTE_LIVELOCK("servers that hear no leader depose one that others hear", PRE_VOTE, CHECK_QUORUM),
     /**
-     * If enough servers ask for pre-votes at once, none can be elected. Seen in rabbitmq/ra#439 and canonical/raft#279.
+     * If enough servers ask for pre-votes simultaneously, none can be elected. Seen in rabbitmq/ra#439 and
+     * canonical/raft#279.
      */
     PREVOTE_DEADLOCK("servers that ask for pre-votes refuse them to each other", PRE_VOTE),
     /** The old leader never learns of the new term, and the server stays cut off. Seen in etcd#8334. */
@@ -131,7 +134,7 @@ public enum Bug {
         return summary;
     }
 
-    /** Returns the conditions that the bug needs to cause a violation. */
+    /** Returns the conditions required for the bug to cause a violation. */
     public List<Need> needs() {
         return needs;
     }

@@ -1,8 +1,7 @@
 package dev.heddle.raft.config;
 
 /**
- * A condition that a {@link Bug} needs to cause a violation, in addition to crashes, recoveries and clients that
- * append.
+ * A condition required for a {@link Bug} to cause a violation, in addition to crashes, recoveries and client appends.
  */
 public enum Need {
     /** Servers request pre-votes before they start an election (thesis §9.6). */

@@ -8,11 +8,11 @@ import java.time.Duration;
  * @param preVote true if a server asks for pre-votes before it starts an election (thesis §9.6)
  * @param checkQuorum true if a leader steps down after an election timeout without replies from a majority, and servers
  *     that hear from a leader ignore vote requests (§6, thesis §6.2)
- * @param fastBackup true if the reply to a rejected AppendEntries contains a hint at the first difference between the
- *     logs, so that the leader can skip a whole term (§5.3)
+ * @param fastBackup true if the reply to a rejected AppendEntries contains a hint about the first difference between
+ *     the logs, so that the leader can skip a whole term (§5.3)
  * @param lease the settings for reads under a leader's lease
  * @param compactEvery the number of applied entries after which a server takes a snapshot (§7); 0 for never
- * @param snapshotChunk the maximum number of characters of a snapshot in one InstallSnapshot
+ * @param snapshotChunk the maximum number of snapshot characters in one InstallSnapshot
  */
 public record RaftFeatures(boolean preVote, boolean checkQuorum, boolean fastBackup, Lease lease, int compactEvery,
         int snapshotChunk) {

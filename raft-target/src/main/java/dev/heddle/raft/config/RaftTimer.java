@@ -1,6 +1,6 @@
 package dev.heddle.raft.config;
 
-/** A timer of a server, and the message that is delivered when the timer expires. */
+/** A server's timer, and the message that is delivered when the timer expires. */
 public enum RaftTimer {
     /** Expires once, after a random time without contact from a leader or a granted vote (§5.2). */
     ELECTION("ElectionTimeout"),

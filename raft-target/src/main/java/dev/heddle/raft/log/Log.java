@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The replicated log as an immutable value. Entries are numbered from 1; index 0 has term 0 (Figure 2). A snapshot
- * may replace the beginning of the log (§7). The part it covers is committed, so it is equal in all logs.
+ * may replace the beginning of the log (§7). The part it covers is committed, so it is identical in all logs.
  *
  * <p>Logs share storage like slices of an array. Appending claims the free slots after the last entry, or copies the
  * entries if another log has claimed them. Truncating returns a shorter view. A filled slot never changes, so any
@@ -122,7 +122,7 @@ public final class Log {
     }
 
     /**
-     * Returns true if the log has an entry of this term at this index. Also returns true for term 0 at index 0
+     * Returns true if the log has an entry with this term at this index. Also returns true for term 0 at index 0
      * (§5.3), and for every index before the end of the snapshot.
      */
     public boolean matches(long index, long term) {

@@ -20,7 +20,7 @@ public record Membership(List<String> servers, List<String> next) implements Log
         }
     }
 
-    /** Returns the membership of these servers, with no change in progress. */
+    /** Returns a membership consisting of these servers, with no change in progress. */
     public static Membership of(List<String> servers) {
         return new Membership(servers, List.of());
     }

@@ -1,6 +1,6 @@
 package dev.heddle.raft.log;
 
-/** A command that does nothing, appended by a leader that needs a committed entry of its own term (thesis §6.4). */
+/** A command that does nothing, appended by a leader that needs a committed entry from its own term (thesis §6.4). */
 public enum NoOp implements LogCommand {
     INSTANCE;
 

@@ -12,7 +12,7 @@ public interface StateMachine {
     /** Answers a query without changing the state. */
     String query(String query);
 
-    /** Returns the whole state as text. Equal states have equal texts. */
+    /** Returns the whole state as a string. Equal states produce equal strings. */
     String snapshot();
 
     /** Replaces the whole state with one returned by {@link #snapshot()}. */

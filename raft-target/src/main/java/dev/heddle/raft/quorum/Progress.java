@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * A leader's view of each server's log (Figure 2, volatile state on leaders): {@code nextIndex}, the next entry to
  * send; {@code matchIndex}, the last entry known to be replicated; and the offset of the next chunk for a server that
- * is being sent a snapshot (§7). Servers are numbered by their position in the cluster; immutable.
+ * is being sent a snapshot (§7). Servers are numbered by their position in the cluster. Instances are immutable.
  */
 public final class Progress {
 
@@ -18,7 +18,7 @@ public final class Progress {
         this.indexes = indexes;
     }
 
-    /** Returns the progress at the start of a leadership: all servers have this nextIndex and a matchIndex of 0. */
+    /** Returns a new leader's initial progress: all servers have this nextIndex and a matchIndex of 0. */
     public static Progress startingAt(long nextIndex, int servers) {
         long[] indexes = new long[PER_SERVER * servers];
         for (int i = 0; i < indexes.length; i += PER_SERVER) {

@@ -3,8 +3,8 @@ package dev.heddle.raft.quorum;
 import java.util.Arrays;
 
 /**
- * The numbered heartbeat rounds of a leader: the latest round that each server answered, and the start times of
- * recent rounds (thesis §6.4, §6.4.1); immutable.
+ * A leader's numbered heartbeat rounds: the latest round that each server acknowledged, and the start times of
+ * recent rounds (thesis §6.4, §6.4.1). Immutable.
  */
 public final class Rounds {
 
@@ -31,7 +31,7 @@ public final class Rounds {
         return current;
     }
 
-    /** Begins the next round. */
+    /** Starts the next round. */
     public Rounds next(long nowNanos) {
         long[] begun = startNanos.clone();
         begun[(int) ((current + 1) % REMEMBERED)] = nowNanos;
@@ -48,12 +48,12 @@ public final class Rounds {
         return new Rounds(current, changed, startNanos);
     }
 
-    /** Returns the latest round that a server answered, or 0 for none. */
+    /** Returns the latest round that a server acknowledged, or 0 for none. */
     public long answeredBy(int server) {
         return answered[server];
     }
 
-    /** Returns the latest round that each server answered, by position, with the current round for the leader. */
+    /** Returns the latest round that each server acknowledged, by position, with the current round for the leader. */
     public long[] allAnswered(int leader) {
         long[] all = answered.clone();
         all[leader] = current;

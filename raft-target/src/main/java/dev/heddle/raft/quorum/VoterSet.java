@@ -2,7 +2,7 @@ package dev.heddle.raft.quorum;
 
 import java.util.Arrays;
 
-/** The set of servers that voted for a candidate. Repeated votes of a server count once (§5.2). */
+/** The set of servers that voted for a candidate. Duplicate votes from a server count once (§5.2). */
 public final class VoterSet implements Votes {
 
     public static final VoterSet EMPTY = new VoterSet(new String[0]);

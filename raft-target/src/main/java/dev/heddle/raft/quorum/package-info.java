@@ -1,2 +1,2 @@
-/** The counting of votes and acknowledgements. */
+/** Vote and acknowledgement counting. */
 package dev.heddle.raft.quorum;

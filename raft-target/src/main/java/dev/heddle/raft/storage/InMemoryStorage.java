@@ -3,7 +3,7 @@ package dev.heddle.raft.storage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An in-memory journal whose unsynced records are lost by {@link #crash()}. */
+/** An in-memory journal whose unsynced records are lost on {@link #crash()}. */
 public final class InMemoryStorage implements Storage {
 
     private final List<JournalRecord> unsynced = new ArrayList<>();
@@ -20,7 +20,7 @@ public final class InMemoryStorage implements Storage {
         unsynced.clear();
     }
 
-    /** Returns the synced records and, unless a crash has lost them, the unsynced ones. */
+    /** Returns the synced records and, unless a crash discarded them, the unsynced ones. */
     @Override
     public Recovered recover() {
         Recovered all = synced;

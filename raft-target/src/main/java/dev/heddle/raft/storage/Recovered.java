@@ -5,7 +5,7 @@ import dev.heddle.raft.log.Log;
 /** The persistent state that a server reads at startup. {@code votedFor} is null if the server had not voted. */
 public record Recovered(long currentTerm, String votedFor, Log log) {
 
-    /** Returns the contents of an empty storage. */
+    /** Returns the state recovered from empty storage. */
     public static Recovered nothing() {
         return new Recovered(0, null, Log.empty());
     }

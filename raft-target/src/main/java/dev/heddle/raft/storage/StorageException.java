@@ -12,7 +12,7 @@ public class StorageException extends RuntimeException {
         super(message);
     }
 
-    /** Wraps the failure of a device, without recording a stack trace. */
+    /** Wraps a device failure, without recording a stack trace. */
     public StorageException(String message, Throwable cause) {
         super(message, cause, true, false);
     }

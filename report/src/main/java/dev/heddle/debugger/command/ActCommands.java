@@ -49,7 +49,7 @@ final class ActCommands {
                         List.of("The schedule is replayed strictly before it is written."), this::save));
     }
 
-    /** Performs the event of a line. */
+    /** Performs the event that a line describes. */
     void perform(String line) {
         if (line.equals("boot") && session.timed() && session.position() == 0) {
             moves.stopAt(null, session.nodes().size());

@@ -2,7 +2,7 @@ package dev.heddle.debugger.command;
 
 import dev.heddle.debugger.DebuggerException;
 
-/** Parses the arguments of commands. */
+/** Parses command arguments. */
 final class Arguments {
     private Arguments() {}
 
@@ -21,7 +21,7 @@ final class Arguments {
         return Integer.parseInt(text);
     }
 
-    /** Returns the number of a step, from 0. */
+    /** Parses a step number, which may be 0. */
     static int step(String text) {
         if (!number(text)) {
             throw new DebuggerException("invalid step '" + text + "'; write its number, or 0 for the beginning");

@@ -38,7 +38,7 @@ final class Breakpoints {
         return lines;
     }
 
-    /** Returns the message for a breakpoint that was hit, or an empty string for any other stop. */
+    /** Returns the message for a breakpoint that was hit, or an empty string for any other stop condition. */
     String hitMessage(Stop stop) {
         for (Integer number : stops.keySet()) {
             if (stops.get(number) == stop) {

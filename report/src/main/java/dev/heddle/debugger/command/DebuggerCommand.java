@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One command of the debugger.
+ * A debugger command.
  *
  * @param names the name, then its abbreviations
  * @param form the syntax
- * @param summary one line for the list of commands
- * @param details more lines for the command's own help
+ * @param summary one line for the command list
+ * @param details additional lines for the command's own help
  * @param action receives the arguments, without surrounding spaces
  */
 record DebuggerCommand(

@@ -11,9 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Executes lines: a line is a command, an event as in a schedule, or the number of a pending item.
- */
+/** Executes input lines. A line is a command, an event in schedule syntax, or the number of a pending item. */
 public final class Interpreter {
     private static final int NAME_WIDTH = 26;
 
@@ -42,7 +40,7 @@ public final class Interpreter {
      * Executes a line. Empty lines and comments, which begin with {@code #}, do nothing.
      *
      * @return false if the session ends
-     * @throws DebuggerException if the line cannot be executed; then nothing has changed
+     * @throws DebuggerException if the line cannot be executed, in which case nothing has changed
      */
     public boolean execute(String typed) {
         String line = typed.strip();
@@ -57,7 +55,7 @@ public final class Interpreter {
         return session.position() + "/" + session.timeline().size();
     }
 
-    /** Shows the position. */
+    /** Shows the current position. */
     public void where() {
         view.where();
     }
@@ -97,7 +95,7 @@ public final class Interpreter {
                 : "ambiguous command '" + word + "': " + String.join(" or ", starting));
     }
 
-    /** Returns the words that a line can begin with, without abbreviations. */
+    /** Returns the words that a line can begin with, excluding abbreviations. */
     private Set<String> words() {
         Set<String> words = new LinkedHashSet<>();
         commands.forEach(command -> words.add(command.name()));

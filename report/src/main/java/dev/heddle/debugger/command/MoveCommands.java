@@ -100,7 +100,7 @@ final class MoveCommands {
         stopAt(session.goForward(stops(), session.timeline().size()), session.timeline().size());
     }
 
-    /** Shows the step at which a stop was hit; if none was, moves to step {@code otherwise} first. */
+    /** Shows the step at which a stop condition was hit; if none was, moves to step {@code otherwise} first. */
     void stopAt(Stop hit, int otherwise) {
         if (hit == null) {
             session.goTo(otherwise);

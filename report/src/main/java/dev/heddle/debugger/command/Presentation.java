@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Shows the position of a session, and its steps. */
+/** Displays a session's position and steps. */
 final class Presentation {
     private final DebugSession session;
     private final Screen screen;
@@ -34,14 +34,14 @@ final class Presentation {
         screen.show(Style.NOTE, line);
     }
 
-    /** Shows the event of a step. */
+    /** Shows a step's event. */
     void event(int step) {
         StepRecord record = session.timeline().step(step);
         screen.show(Style.EVENT, String.format("%4d  ", step) + record.scheduled().line()
                 + (record.chosen() || session.timed() ? "" : "  (automatic)"));
     }
 
-    /** Shows the event and the effects of a step; the state of a node that has started is one line. */
+    /** Shows a step's event and effects. The state of a newly started node is shown on one line. */
     void step(int step) {
         event(step);
         StepRecord record = session.timeline().step(step);
@@ -75,7 +75,7 @@ final class Presentation {
         screen.show(Style.EVENT, "      because of step " + step + ": " + event.line());
     }
 
-    /** Shows the position. */
+    /** Shows the current position. */
     void where() {
         Timeline timeline = session.timeline();
         int at = session.position();
@@ -117,7 +117,7 @@ final class Presentation {
         session.nodes().forEach(node -> text(line(node, step)));
     }
 
-    /** Shows a node's state after a step, one line for each field. */
+    /** Shows a node's state after a step, one line per field. */
     void state(String node, int step) {
         session.checkNode(node);
         text(node + " " + condition(node, step));

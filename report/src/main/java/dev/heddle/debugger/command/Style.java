@@ -1,10 +1,10 @@
 package dev.heddle.debugger.command;
 
-/** The kinds of lines, for a screen with colours. */
+/** The line styles, for screens that support colour. */
 public enum Style {
     /** The reply to a command. */
     TEXT,
-    /** The event of a step. */
+    /** A step's event. */
     EVENT,
     /** An effect of a step. */
     EFFECT,

@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 final class AnnotatedExecution implements StepListener {
     /** Later steps are not recorded, because their notes would not fit into memory. */
     static final int MAX_STEPS = 300_000;
-    /** The id in the note that says that a node runs again as a new process. */
+    /** The id of the note saying that a node has restarted as a new process. */
     static final String PROCESS = "<process>";
 
     private static final int ROUTINE = 4;
@@ -58,9 +58,9 @@ final class AnnotatedExecution implements StepListener {
     /** The {@linkplain ReadValue#key keys} of the values that the property reads, by the ids in their notes. */
     private final Map<String, String> keys = new HashMap<>();
     private final Map<Event, Creation> origins = new HashMap<>();
-    /** The steps of the commands that have no reply so far, by their operations. */
+    /** The steps of the commands that have no reply so far, keyed by operation. */
     private final Map<Integer, Integer> unanswered = new TreeMap<>();
-    /** The steps of the effects so far. A message to an actor that has not started is created long after its send. */
+    /** The steps of the effects so far. A message to an actor that has not started is created long after it is sent. */
     private final Map<Clause, Integer> actions = new HashMap<>();
     private final BitSet ofServers = new BitSet();
     private final BitSet ofClients = new BitSet();
@@ -152,20 +152,20 @@ final class AnnotatedExecution implements StepListener {
                 new Creation(sent == null ? size() : sent, creation.site(), creation.nanos(), created));
     }
 
-    /** Returns the changes of a node's fields, and of the values that the property reads. */
+    /** Returns the changes to a node's fields, and to the values that the property reads. */
     private List<Note> changes(NodeChange node, World world, List<Note> others) {
         NodeView view = world.cluster().view(world.acted());
         List<Note> changes = new ArrayList<>();
         if (view != null && node.before() != null && node.before().up() && !node.before().shown()
                 && !node.before().fields().isEmpty()) {
-            // A process shows its state some steps after its start. It has not itself undone the former state.
+            // A process exposes its state only a few steps after it starts. It did not itself clear the previous state.
             changes.add(new Note(Kind.CHANGE, Clause.of("runs again as a new process"), PROCESS, Note.Site.NONE));
         } else if (view != null && node.before() != null) {
             node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
         }
         monitor.readings(world.cluster()).forEach((read, value) -> {
             String before = readings.put(read, value);
-            // A property stops reading while a node is down, so it may see the change of another node late.
+            // A property stops reading while a node is down, so it may see another node's change late.
             Node holder = world.node(read.node());
             boolean own = holder == null
                     || holder.index() == world.acted() && !node.after().fields().containsKey(read.key());
@@ -198,7 +198,7 @@ final class AnnotatedExecution implements StepListener {
         return step(step).event();
     }
 
-    /** Returns the last step with an event, or -1. */
+    /** Returns the last step with the given event, or -1. */
     int indexOf(Event event) {
         return IntStream.range(0, size()).filter(step -> event(step).equals(event) || step(step).scheduled()
                 .equals(event)).max().orElse(-1);
@@ -217,7 +217,7 @@ final class AnnotatedExecution implements StepListener {
         return notes(step).stream().anyMatch(note -> note.kind() == kind);
     }
 
-    /** Returns the name of a step in the default schedule of tests, or null. */
+    /** Returns the name of a step in a test's default schedule, or null. */
     StepId id(int step) {
         return ids.get(step);
     }
@@ -226,7 +226,7 @@ final class AnnotatedExecution implements StepListener {
         return origins.getOrDefault(EventShape.handover(event), Creation.NONE);
     }
 
-    /** Returns true for a periodic timer, and for a message or timer that occurs again and again. */
+    /** Returns true for a periodic timer, and for a message or timer that occurs repeatedly. */
     boolean isRoutine(Event event) {
         Event again = null;
         if (event.delivery() instanceof Deliver deliver) {
@@ -259,7 +259,7 @@ final class AnnotatedExecution implements StepListener {
         return step(step).node() == null ? "" : named.size() == 1 ? named.get(0) : step(step).nodeName();
     }
 
-    /** Returns the first step of the pool's task that a step begins, or continues after a preemption. Otherwise -1. */
+    /** Returns the first step of the pool task that a step starts, or resumes after a preemption; otherwise -1. */
     int task(int step) {
         int first = step;
         while (event(first) instanceof Run run && run.resumesAt() != null && cause(first) >= 0) {
@@ -268,33 +268,35 @@ final class AnnotatedExecution implements StepListener {
         return event(first) instanceof Run run && run.kind() == TaskKind.FUTURE ? first : -1;
     }
 
-    /** Returns the words for a pool's task, with a number if its actor has several. */
+    /** Returns the label for a pool task, with a number if its actor has several. */
     String nameOfTask(Run task) {
         return origins.containsKey(new Run(task.owner(), task.task(), 2)) ? "task " + task.occurrence() : "a task";
     }
 
-    /** Returns the words before the name of a step's actor: those for its task, if it is one. */
+    /** Returns the prefix for the name of a step's actor: the task's label, if the step is a task. */
     String prefix(int step) {
         return task(step) < 0 ? "" : nameOfTask((Run) event(task(step))) + " of ";
     }
 
-    /** Returns true for a step of a server. Only its effects on clients and on the property are told. */
+    /** Returns true for a server step. Only its effects on clients and on the property are shown. */
     boolean isOfServer(int step) {
         return ofServers.get(step);
     }
 
-    /** Returns true for a step on the machine of a client that is code. */
+    /** Returns true for a step on the machine of a client that is written as code. */
     boolean isOfClient(int step) {
         return ofClients.get(step);
     }
 
-    /** Returns true if a step calls a service or gets its reply. The service's own step tells what the call does. */
+    /**
+     * Returns true if a step calls a service or receives its reply. The service's own step shows what the call does.
+     */
     boolean callsService(int step) {
         Pending waking = cause(step) < 0 ? null : origin(event(cause(step))).created();
         return toServices.get(step) || waking != null && waking.isInternal() && waking.isServiceExchange();
     }
 
-    /** Returns the node of a step or, for a step of a service, the node whose request has caused it. */
+    /** Returns the node of a step or, for a service step, the node whose request caused it. */
     String caller(int step) {
         int request = step;
         while (ofServices.get(request) && cause(request) >= 0) {
@@ -316,12 +318,12 @@ final class AnnotatedExecution implements StepListener {
         return step >= 0 && event(step) instanceof Command ? step : -1;
     }
 
-    /** Returns the field, topic or other name by which a violation would refer to the value of a change. */
+    /** Returns the field, topic or other name by which a violation would refer to a changed value. */
     String key(Note change) {
         return keys.getOrDefault(change.about(), change.about());
     }
 
-    /** Returns the step in which a violation occurred. A test goes on after its failure, to clean up. */
+    /** Returns the step in which a violation occurred. A test keeps running after it fails, to clean up. */
     int end(Violation violation) {
         return IntStream.range(0, size()).filter(step -> notes(step).stream().anyMatch(note -> fails(note, violation)))
                 .max().orElse(size() - 1);

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Describes the change of a value. Of a collection, it names only the elements that differ. */
+/** Descriptions of value changes. For a collection, only the elements that differ are listed. */
 final class ChangeWords {
     private ChangeWords() {}
 
     /**
-     * Describes the change of a node's field.
+     * Describes a change to a node's field.
      *
-     * @param others the other notes of the step, which show the line that has made the change
+     * @param others the other notes of the step, which show the line that made the change
      */
     static Note note(FieldChange change, NodeView view, List<Note> others) {
         Difference difference = Difference.of(change);
@@ -27,13 +27,13 @@ final class ChangeWords {
                 site(change.field(), others));
     }
 
-    /** Describes the change of a value that a property reads. */
+    /** Describes a change to a value that a property reads. */
     static Note note(ReadValue read, String before, String after, List<Note> others) {
         return new Note(Kind.CHANGE, clause(read.label(), new FieldChange(read.key(), before, after)),
                 read.name().words(), site(read.key(), others));
     }
 
-    /** The elements that a list has lost and gained, or the former and the new value. */
+    /** The elements removed from and added to a list, or the old and new values. */
     private record Difference(List<String> removed, List<String> added) {
         static Difference of(FieldChange change) {
             List<String> removed = elements(change.before());

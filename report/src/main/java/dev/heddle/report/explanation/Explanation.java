@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 /**
  * The explanation of a violation.
  *
- * @param failing all steps of the execution that can be put into words, of which the explanation {@linkplain Line#told tells}
- *     a few
- * @param passing the steps of the nearest passing execution that correspond to the told ones, or differ from them;
+ * @param failing all steps of the execution that can be described, of which the explanation {@linkplain Line#told
+ *     shows} a few
+ * @param passing the steps of the nearest passing execution that correspond to those shown, or differ from them;
  *     empty if none was found
  */
 public record Explanation(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
@@ -21,19 +21,20 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
     private static final int PLACE_COLUMN = 100;
 
     /**
-     * A step in words.
+     * A description of a step.
      *
-     * @param step its number from 1, as on the page and in the debugger
+     * @param step its 1-based number, as on the page and in the debugger
      * @param time its simulated time, such as {@code 5.001s}, or an empty string if time is not simulated
      * @param actor the actor, thread, node or client that acts, or an empty string for the network
-     * @param place a file and a line, such as {@code Cart.java:41}, or an empty string
+     * @param place a file and line, such as {@code Cart.java:41}, or an empty string
      */
     public record Line(int step, String time, String actor, String text, String place, boolean told) {}
 
     /**
      * The findings that follow the steps.
      *
-     * @param sentences the findings in words. The last one says how the execution passes, or that this is unknown.
+     * @param sentences the findings as text. The last one says what would make the execution pass, or that this is
+     *     unknown.
      * @param passes true if a passing execution was found
      * @param difference the first step that differs without the seeded bugs, or null
      */
@@ -50,7 +51,7 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
                 Conclusion.of("No explanation was found: " + reason + "."));
     }
 
-    /** Returns the sentence that says under which condition the execution passes, if there is one. */
+    /** Returns the sentence that states the condition under which the execution passes, if there is one. */
     public Optional<String> passCondition() {
         return conclusion.passes ? Optional.of(ending().get(ending().size() - 1)) : Optional.empty();
     }
@@ -74,7 +75,7 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
                 : Stream.concat(Stream.of(headline), body().stream().map("  "::concat)).toList();
     }
 
-    /** Returns the told steps in columns, and the ending. */
+    /** Returns the selected steps in columns, followed by the conclusion. */
     public List<String> body() {
         List<Line> told = told();
         return Stream.concat(told.stream().map(line -> {

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 /**
  * The first step that differs between runs of a schedule with and without a seeded bug.
  *
- * @param event the number of the event, from 1
+ * @param event the 1-based event number
  * @param defect the name of the bug
- * @param with the effects of the step, in words
- * @param without its effects without the bug, in words
+ * @param with a description of the step's effects
+ * @param without a description of its effects without the bug
  * @param right the fields of the step's node in the execution without the bug
  */
 public record FirstDifference(
@@ -31,7 +31,10 @@ public record FirstDifference(
         right = Collections.unmodifiableMap(new LinkedHashMap<>(right));
     }
 
-    /** Returns the first step whose effects differ without the bugs, or null if the two differ in another way first. */
+    /**
+     * Returns the first step whose effects differ without the bugs, or null if the two executions differ in another way
+     * first.
+     */
     static FirstDifference between(Sentences wrong, Sentences right, String bugs) {
         List<Integer> own = compared(wrong);
         List<Integer> others = compared(right);
@@ -58,13 +61,13 @@ public record FirstDifference(
         return null;
     }
 
-    /** Returns the steps to compare. Leaves out the starts, whose differences say nothing about the bug. */
+    /** Returns the steps to compare. Omits startup steps, whose differences say nothing about the bug. */
     private static List<Integer> compared(Sentences sentences) {
         return IntStream.range(0, sentences.execution().size())
                 .filter(step -> sentences.of(step).weight() == Sentences.OWN).boxed().toList();
     }
 
-    /** Returns the fields that the two programs already show differently at their start. */
+    /** Returns the fields that already differ between the two programs at startup. */
     private static Set<String> differentFromTheStart(AnnotatedExecution one, AnnotatedExecution other) {
         return IntStream.range(0, Math.min(one.size(), other.size()))
                 .filter(step -> one.event(step) instanceof Boot && other.event(step) instanceof Boot).boxed()
@@ -73,7 +76,7 @@ public record FirstDifference(
                 .map(NodeChange.FieldChange::field).collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** Returns the application's messages of a step with all their contents. */
+    /** Returns the application messages sent in a step, with their full contents. */
     private static List<Clause> sends(AnnotatedExecution execution, int step) {
         return execution.step(step).output().sent().stream().filter(sent -> sent instanceof Deliver
                 && !execution.origin(sent).created().isInternal() && !execution.origin(sent).protocol())

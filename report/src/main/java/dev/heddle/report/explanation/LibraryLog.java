@@ -6,7 +6,7 @@ import dev.heddle.harness.schedule.Excerpt;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The rules for lines that the application and its libraries have logged. */
+/** The rules for lines logged by the application and its libraries. */
 final class LibraryLog {
     private static final int MAX_LENGTH = 240;
     private static final Set<String> VERBOSE_LEVELS = Set.of("DEBUG", "TRACE", LogLine.STACK);

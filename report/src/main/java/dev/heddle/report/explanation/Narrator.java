@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Tells the explanation of a violation, for scenarios, clusters and tests alike.
+ * The generator of violation explanations, for scenarios, clusters and tests alike.
  *
  * <p>It records the execution with notes, looks for the {@linkplain NearestPass nearest passing execution}, chooses the
  * {@linkplain Relevance relevant} steps, and tests the timeouts among them. Each claim about another execution comes
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public final class Narrator {
     private static final int MAX_SETTINGS = 4;
     private static final int MAX_STACKS = 3;
-    /** The longest setting that is tested. Prolonging a longer one would make the replay slow. */
+    /** The longest duration setting that is tested. Extending a longer one would make the replay slow. */
     private static final long MAX_SETTING_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final Replays replays;
@@ -54,8 +54,8 @@ public final class Narrator {
     }
 
     /**
-     * Explains the violation of a schedule. That takes up to about a hundred replays. If it fails, the explanation says
-     * so, because a failure is worth more than its explanation.
+     * Explains a schedule's violation. This takes up to about a hundred replays. If it fails, the explanation says
+     * so, because the counterexample matters more than its explanation.
      *
      * @param withoutBugs replays the target without its seeded bugs; null if it has none
      */
@@ -122,7 +122,7 @@ public final class Narrator {
                 new Explanation.Conclusion(ending, pass.isPresent(), difference));
     }
 
-    /** Returns the stacks of the threads of a deadlock. The violation itself names only their innermost frames. */
+    /** Returns the stacks of the deadlocked threads. The violation itself names only their innermost frames. */
     private List<String> stacks() {
         return execution.record().steps().stream().flatMap(step -> step.output().log().stream())
                 .filter(line -> line.level().equals(LogLine.STACK) && !line.text().isEmpty()).limit(MAX_STACKS)
@@ -137,7 +137,10 @@ public final class Narrator {
         return tellable(sentences).mapToObj(step -> sentences.of(step).text()).collect(Collectors.toSet());
     }
 
-    /** Returns the steps of a passing execution that the explanation tells too, and the first that only it has. */
+    /**
+     * Returns the steps of a passing execution that the explanation also shows, plus the first few that are unique to
+     * that execution.
+     */
     private List<Explanation.Line> counterparts(Sentences passing, Set<Integer> told) {
         Set<Event> events = told.stream().map(execution::event).collect(Collectors.toCollection(HashSet::new));
         Set<String> known = texts(failing);
@@ -147,7 +150,10 @@ public final class Narrator {
                 .distinct().sorted().mapToObj(step -> passing.line(step, true)).toList();
     }
 
-    /** Prolongs each duration that the user has set, and each default that equals the delay of a told timer. */
+    /**
+     * Extends each duration that the user has set, and each default that equals the delay of a timer in the
+     * explanation.
+     */
     private Optional<String> decisiveSetting(Set<Integer> told) {
         Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())
                 .filter(nanos -> nanos > 0).map(Sentences::duration).collect(Collectors.toSet());

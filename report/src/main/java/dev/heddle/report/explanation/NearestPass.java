@@ -28,7 +28,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Looks for a passing execution that differs from a failing one in one event. It tries the smallest changes first. */
+/**
+ * A search for a passing execution that differs from a failing one in one event. It tries the smallest changes first.
+ */
 final class NearestPass {
     /** The number of events of each kind that are changed, from the end of the schedule. */
     private static final int MAX_EVENTS = 4;
@@ -45,8 +47,8 @@ final class NearestPass {
     /**
      * A passing execution.
      *
-     * @param condition the words after "It passes if"
-     * @param decisive the steps of the failing execution that the condition is about; -1 stands for none
+     * @param condition the text after "It passes if"
+     * @param decisive the steps of the failing execution that the condition is about; -1 means none
      */
     record Found(Sentences passing, String condition, List<Integer> decisive) {}
 
@@ -74,7 +76,7 @@ final class NearestPass {
                 .or(() -> first(reorderings(), this::reordered))
                 .or(() -> first(steps, this::postponed))
                 .or(() -> {
-                    // A removal nearly always passes, so it gets its turn even after a costly search.
+                    // A removal nearly always passes, so it is tried even after a costly search.
                     reruns.renewBudget();
                     return first(faults, this::without);
                 })
@@ -86,7 +88,7 @@ final class NearestPass {
         return candidates.stream().map(attempt).filter(Objects::nonNull).findFirst();
     }
 
-    /** Returns the positions of the last events of a kind, the last first. */
+    /** Returns the positions of the last events of a kind, latest first. */
     private List<Integer> last(Predicate<Event> kind) {
         return IntStream.iterate(events.size() - 1, index -> index >= 0, index -> index - 1)
                 .filter(index -> kind.test(At.plain(events.get(index)))).limit(MAX_EVENTS).boxed().toList();
@@ -128,7 +130,7 @@ final class NearestPass {
                 .orElse(null);
     }
 
-    /** Delays an event and all after it. Twice the delay must pass too, since any delay changes later latencies. */
+    /** Delays an event and all later events. Twice the delay must pass too, since any delay changes later latencies. */
     private Found later(int index) {
         String subject = At.plain(events.get(index)) instanceof Command command
                 ? command.client() + " sends " + (last(command::equals).size() > 1 ? "the last " : "") + command.text()
@@ -143,7 +145,9 @@ final class NearestPass {
         }).orElse(null);
     }
 
-    /** Returns each step of a schedule without times, with each message or task that its node could handle instead. */
+    /**
+     * Returns each step of an untimed schedule, paired with each message or task that its node could handle instead.
+     */
     private List<Map.Entry<Integer, Handover>> reorderings() {
         return IntStream.iterate(Math.min(events.size(), execution.size()) - 1, step -> step >= 0, step -> step - 1)
                 .filter(step -> !(events.get(step) instanceof At) && failing.of(step).weight() > 0)
@@ -192,7 +196,7 @@ final class NearestPass {
                     .anyMatch(sent -> sent instanceof Run run && run.owner().equals(preempt.owner())
                             && preempt.place().equals(run.resumesAt())))
                     .max().orElse(-1);
-            // A preemption during which nobody else runs the application's code matters only as a delay.
+            // A preemption during which no other application code runs matters only as a delay.
             Found swap =
                     step < 0 || execution.id(step) != null && !isOvertaken(step) ? swapped(failing, passing) : null;
             return step < 0 || swap != null ? swap : new Found(passing,
@@ -215,7 +219,7 @@ final class NearestPass {
                 .anyMatch(step -> !failing.of(step).place().isEmpty());
     }
 
-    /** Lets a step of a test wait. That may rescue a test which fails in the default schedule. */
+    /** Delays a test step, which may rescue a test that fails in the default schedule. */
     private Found postponed(int step) {
         IntFunction<List<Event>> by =
                 micros -> replacing(0, new At(0, new Postpone(execution.id(step), micros)), events.get(0));
@@ -224,7 +228,7 @@ final class NearestPass {
                 : null;
     }
 
-    /** Narrows a wait down to the microsecond that decides, so that only neighboring steps change places. */
+    /** Bisects a delay down to the decisive microsecond, so that only adjacent steps swap order. */
     private Found closest(IntFunction<List<Event>> by, int failingMicros, int passingMicros) {
         int middle = (failingMicros + passingMicros) / 2;
         if (Math.abs(failingMicros - passingMicros) <= 1 || reruns.isExhausted()) {
@@ -233,7 +237,7 @@ final class NearestPass {
         return reruns.pass(by.apply(middle)) ? closest(by, failingMicros, middle) : closest(by, middle, passingMicros);
     }
 
-    /** @param near a failing execution that may be closer to the passing one than the explanation's is */
+    /** @param near a failing execution that may be closer to the passing one than the one being explained */
     private Found swapped(Sentences near, Sentences passing) {
         Swap swap = Swap.between(near, passing, near.execution().end(violation));
         int late = swap == null ? -1 : execution.indexOf(near.execution().event(swap.late()));

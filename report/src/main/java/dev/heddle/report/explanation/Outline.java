@@ -22,10 +22,10 @@ import java.util.stream.IntStream;
 
 /**
  * The division of an execution's steps into those that a reader needs and those that explanations and diagrams leave
- * out. Steps are identified by their index, from 0.
+ * out. Steps are identified by their 0-based index.
  *
  * <p>A <em>minor</em> step is left out silently. A <em>quiet period</em> is a long run of automatic steps that change
- * no state, and is summed up in one line.
+ * no state, and is summarized in one line.
  */
 public final class Outline {
     /** The shortest quiet period, in steps that are not minor. */
@@ -37,9 +37,9 @@ public final class Outline {
 
     private final List<StepRecord> steps;
     private final Map<Event, Message> messages = new HashMap<>();
-    /** The last step that concerns each message, timer and task. */
+    /** The last step that involves each message, timer and task. */
     private final Map<Event, Integer> lastStepOf = new HashMap<>();
-    /** The actors of libraries, which are recognized by the internal messages that they receive. */
+    /** The library actors, which are recognized by the internal messages that they receive. */
     private final Set<String> libraryActors = new HashSet<>();
     private final BitSet minor = new BitSet();
     private final BitSet quiet = new BitSet();
@@ -73,7 +73,10 @@ public final class Outline {
         markQuietPeriods(needed);
     }
 
-    /** Returns true for an unremarkable step of a library's own actor, an arrival, or the plan of a preemption. */
+    /**
+     * Returns true for an unremarkable step of a library's own actor, an arrival, or a step that only schedules a
+     * preemption.
+     */
     public boolean isMinor(int step) {
         return minor.get(step);
     }
@@ -89,12 +92,12 @@ public final class Outline {
                 || messages.containsKey(delivery) && messages.get(delivery).internal();
     }
 
-    /** Returns true for an actor of a library. */
+    /** Returns true for a library actor. */
     boolean isOfLibrary(String actor) {
         return libraryActors.contains(actor);
     }
 
-    /** Returns the place at which the code of a step was preempted, or null if it was not. */
+    /** Returns the source location at which a step's code was preempted, or null if it was not. */
     public String preemptedAt(int step) {
         Run resumption = resumption(step);
         return resumption == null ? null : resumption.resumesAt();
@@ -106,7 +109,7 @@ public final class Outline {
         return message == null ? -1 : message.sent() - 1;
     }
 
-    /** Returns true if other code of the step's node is preempted during the step. */
+    /** Returns true if other code on the step's node is preempted during the step. */
     public boolean isMeanwhile(int step) {
         return meanwhile.get(step);
     }
@@ -133,8 +136,8 @@ public final class Outline {
     }
 
     /**
-     * Returns true if a step is minor unless it has an effect. The arrival of an application's message is not minor if
-     * the schedule lists it, or if no later step handles the message.
+     * Returns true for a step that counts as minor unless it has an effect. The arrival of an application message is
+     * not minor if the schedule lists it, or if no later step handles the message.
      */
     private boolean isMinorKind(int step) {
         Event event = steps.get(step).event();
@@ -173,7 +176,7 @@ public final class Outline {
         }
     }
 
-    /** Returns true for an automatic step in simulated time with no state change, answer or exception. */
+    /** Returns true for an automatic step in simulated time with no state change, reply or exception. */
     private static boolean isRoutine(StepRecord step) {
         return step.nanos() != Event.UNTIMED && !step.chosen() && !hasEffect(step);
     }

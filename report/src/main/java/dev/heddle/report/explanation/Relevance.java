@@ -31,23 +31,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the steps that an explanation tells, by a weighted dynamic slice (Korel and Laski, 1988).
+ * The selection of steps that an explanation shows, based on a weighted dynamic slice (Korel and Laski, 1988).
  *
- * <p>Some steps are relevant by themselves: the violation, the steps that decide it, the path of a command without a
- * reply, and whatever the passing execution does not have. Each step passes a share of its relevance back to the
+ * <p>Some steps are relevant in their own right: the violation, the steps that decide it, the path of a command without
+ * a reply, and whatever the passing execution does not have. Each step passes a fraction of its relevance back to the
  * steps that it depends on.
  */
 final class Relevance {
-    /** The shares for the step that sent the message, for the writer of a value, and for the actor's step before. */
+    /**
+     * The relevance fractions for the step that sent the message, for the writer of a value, and for the actor's
+     * previous step.
+     */
     private static final double OF_CAUSE = 0.88;
     private static final double OF_WRITER = 0.85;
     private static final double OF_PREDECESSOR = 0.7;
-    /** The relevance of a step that must be told, and of one that the passing execution does not have. */
+    /** The relevance of a step that must be shown, and of one that the passing execution does not have. */
     private static final double ESSENTIAL = 100;
     private static final double NOVEL = 0.4;
     /** The factor for a routine step before the first command or fault. */
     private static final double WHILE_STARTING = 0.13;
-    /** The relevance of a step that is told even if another reads like it. */
+    /** The relevance of a step that is shown even if it resembles another. */
     private static final double IMPORTANT = 4;
     private static final int FEW_CHANGES = 3;
     private static final double THRESHOLD = 0.12;
@@ -59,14 +62,14 @@ final class Relevance {
     private final AnnotatedExecution execution;
     private final double[] relevance;
 
-    /** @param end the last step that can be told */
+    /** @param end the last step that can be shown */
     Relevance(Sentences sentences, int end) {
         this.sentences = sentences;
         execution = sentences.execution();
         relevance = new double[end + 1];
     }
 
-    /** Makes sure that a step is told. Of a step that cannot be told, only the causes count. */
+    /** Ensures that a step is shown. If it cannot be shown, only its causes count. */
     void require(int step) {
         int known = step;
         while (known >= relevance.length) {
@@ -81,7 +84,10 @@ final class Relevance {
         }
     }
 
-    /** Adds all that a command has caused, and the fate of its actors. Returns the last step on its path. */
+    /**
+     * Adds everything that a command caused, and the later steps of the actors involved. Returns the last step on the
+     * command's path.
+     */
     int follow(int command) {
         BitSet caused = new BitSet();
         Set<String> actors = new HashSet<>();
@@ -107,7 +113,7 @@ final class Relevance {
         return last;
     }
 
-    /** Adds the commands and faults, the losses, and all that a passing execution lacks. */
+    /** Adds the commands and faults, the losses, and everything that a passing execution lacks. */
     void addLandmarks(Set<String> usual) {
         addStashes();
         addLastWrites();
@@ -119,7 +125,7 @@ final class Relevance {
             Sentences.Sentence sentence = sentences.of(step);
             boolean novel = !usual.contains(sentence.text());
             if (execution.isIntervention(step)) {
-                // In a schedule that is not minimized, the early ones rarely matter.
+                // In a schedule that is not minimized, early commands and faults rarely matter.
                 boolean fault = !execution.event(step).faultFree();
                 raise(step, fault ? ofFault : ofCommand);
                 raise(fault ? nextChange : -1, ofFault / 2);
@@ -140,7 +146,9 @@ final class Relevance {
         }
     }
 
-    /** Adds the steps that wrote the values which a violation names: the last of each, or all if there are few. */
+    /**
+     * Adds the steps that wrote the values which a violation names: the last write of each, or all if there are few.
+     */
     void addWriters(Violation violation) {
         Map<String, Long> counts = IntStream.range(0, relevance.length).mapToObj(execution::notes)
                 .flatMap(List::stream).filter(note -> note.kind() == Kind.CHANGE)
@@ -183,7 +191,7 @@ final class Relevance {
         });
     }
 
-    /** Returns a test for the values that contain each subject of a violation. */
+    /** Returns, for each subject of a violation, a predicate that matches the values containing it. */
     private static Stream<Predicate<String>> subjects(Evidence evidence) {
         return evidence.subjects().stream().limit(MAX_SUBJECTS)
                 .map(subject -> Pattern.compile("(?<!\\w)" + Pattern.quote(subject) + "(?!\\w)").asPredicate());
@@ -193,7 +201,7 @@ final class Relevance {
         return clause.values().stream().anyMatch(value);
     }
 
-    /** Adds the steps that handle another value where a passing execution handles the subject of the violation. */
+    /** Adds the steps that handle a different value where a passing execution handles the subject of the violation. */
     void addSubstitutes(Evidence evidence, Sentences passing) {
         Set<Clause> usual = IntStream.range(0, passing.execution().size()).mapToObj(passing::of)
                 .flatMap(Relevance::events).collect(Collectors.toSet());
@@ -210,7 +218,7 @@ final class Relevance {
         return sentence.effects().stream().filter(effect -> effect.kind() == Kind.EVENT).map(Note::clause);
     }
 
-    /** Adds a node's last write to a database before each crash or failed call, which shows how far it had come. */
+    /** Adds a node's last write to a database before each crash or failed call, which shows how far the node got. */
     private void addLastWrites() {
         Map<String, Integer> lastWrites = new HashMap<>();
         for (int step = 0; step < relevance.length; step++) {
@@ -265,7 +273,7 @@ final class Relevance {
                 .map(Note::about).filter(about -> !about.isEmpty()).toList();
     }
 
-    /** Returns the most relevant steps. Each step lowers the chances of those that read like it. */
+    /** Returns the most relevant steps. Each step lowers the chances of similarly worded steps. */
     SortedSet<Integer> choose(int count) {
         spread();
         int first = IntStream.range(0, relevance.length).filter(execution::isIntervention).findFirst().orElse(0);
@@ -280,7 +288,7 @@ final class Relevance {
             int best = Collections.max(open,
                     Comparator.comparingDouble((Integer step) -> score[step]).thenComparing(step -> step));
             chosen.add(best);
-            // The arrival of a command says all that its sending would.
+            // A command's arrival makes the step that sends it redundant.
             chosen.removeAll(chosen.stream().filter(step -> execution.event(step) instanceof Deliver)
                     .map(execution::cause).filter(cause -> cause >= 0 && execution.event(cause) instanceof Command)
                     .toList());
@@ -291,7 +299,7 @@ final class Relevance {
         return chosen;
     }
 
-    /** Returns a step's weight. A library's message counts in full, because it explains the step that it causes. */
+    /** Returns a step's weight. A library message counts in full, because it explains the step that it causes. */
     private double weight(int step) {
         double weight = sentences.of(step).weight();
         return execution.event(step) instanceof Deliver && sentences.of(step).place().isEmpty()

@@ -7,12 +7,12 @@ import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 
-/** The means by which a narrator runs a schedule and its variants. */
+/** The interface through which a narrator runs a schedule and its variants. */
 public interface Replays {
     /** Replays a schedule, and skips the events that are not possible. */
     Outcome run(Schedule schedule, StepListener listener);
 
-    /** Returns a new monitor of an invariant, which shows the values that it reads. */
+    /** Returns a new monitor for an invariant, which exposes the values that it reads. */
     default Monitor monitor(String invariant) {
         return (cluster, acted) -> null;
     }

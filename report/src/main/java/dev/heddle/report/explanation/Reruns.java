@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 
-/** Runs variants of a failing schedule. Its budget counts steps, so that an explanation does not depend on the machine. */
+/**
+ * A runner for variants of a failing schedule. Its budget counts steps, so that an explanation does not depend on the
+ * machine.
+ */
 final class Reruns {
     private static final long MAX_STEPS = 100_000;
     /** The number of variants that are tried even if one of them has more steps than the budget. */
@@ -24,7 +27,7 @@ final class Reruns {
 
     /** The cost of starting an execution, in steps. */
     private static final long START_STEPS = 1_500;
-    /** A variant in simulated time runs this much longer, because its violation may only come later. */
+    /** A variant in simulated time runs this much longer, because its violation may merely occur later. */
     private static final long OVERTIME_NANOS = 30_000_000_000L;
 
     private final Replays replays;
@@ -45,8 +48,8 @@ final class Reruns {
     }
 
     /**
-     * @param setting the path of a setting that is prolonged, or an empty string
-     * @param nanos the time by which that may defer the violation
+     * @param setting the path of a setting to extend, or an empty string
+     * @param nanos the time by which this may delay the violation
      */
     boolean pass(List<Event> events, String setting, long nanos) {
         steps += START_STEPS;

@@ -40,18 +40,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Puts the steps of an execution into words. */
+/** The sentences that describe an execution's steps. */
 public final class Sentences {
-    /** The weights of a step: one that a reader knows from the application's code, and one of a library. */
+    /** The weights of a step that the reader recognizes from application code, and of a library step. */
     static final double OWN = 1;
     static final double MINOR = 0.5;
-    /** The weight of a step that is told only if it decides the outcome. */
+    /** The weight of a step that is shown only if it decides the outcome. */
     static final double FAINT = 0.1;
     static final double SILENT = 0;
 
     static final String JOURNAL = "/journal";
 
-    /** The time within which a node's changes of one value make one sentence. */
+    /** The time within which a node's changes to one value are merged into one sentence. */
     private static final long BURST_NANOS = 100_000_000;
     private static final Set<Type> SENDS = EnumSet.of(Type.SEND, Type.SERVICE_REQUEST, Type.SQL_REQUEST);
     /** The timers that only drive threads and the network. */
@@ -61,18 +61,18 @@ public final class Sentences {
     private static final int MAX_EFFECTS = 4;
     private static final int MAX_RECEIVED_LENGTH = 300;
     private static final int MAX_SENT_LENGTH = 60;
-    /** Matches the package and the outer classes in the name of a class. */
+    /** Matches the package and the outer classes in a class name. */
     private static final Pattern QUALIFIER = Pattern.compile("\\b([a-z]\\w*\\.){2,}(\\w+\\$)*(?=[A-Z]\\w*[\\[({:])");
     /** Matches the address of a process. The group is its host. */
     private static final Pattern ADDRESS = Pattern.compile("(?<![\\w.])[\\w.]+://[\\w-]+@([\\w.-]+):\\d+");
-    /** Matches the part of a name that only says which machinery of a node is at work. */
+    /** Matches the part of a name that only identifies a node's internal machinery. */
     private static final Pattern MACHINERY =
             Pattern.compile("/(tcp-\\d|IO-TCP|Materializers/|StreamSupervisor-|kafka-\\S*thread|\\S*io\\.pinned).*");
 
     private final AnnotatedExecution execution;
     private final StepEffects effects;
     private final List<Sentence> all = new ArrayList<>();
-    /** The number of steps at each place. A rare place says more about a step than a frequent one. */
+    /** The number of steps at each source location. A rare location says more about a step than a frequent one. */
     private final Map<String, Long> visits;
     /** The steps whose sentences name the message, timer, task or command that they handle. */
     private final BitSet namesOccasion = new BitSet();
@@ -80,10 +80,10 @@ public final class Sentences {
     private final Map<List<String>, Integer> bursts = new HashMap<>();
 
     /**
-     * A step in words.
+     * A description of a step.
      *
-     * @param opening the occasion of the step, with its subject
-     * @param effects all that the step does, even if the text has no room for it
+     * @param opening the step's trigger, with its subject
+     * @param effects everything that the step does, even if the text has no room for it
      */
     record Sentence(String actor, String opening, String text, String place, double weight, List<Note> effects) {}
 
@@ -135,7 +135,7 @@ public final class Sentences {
         String rarest = rarestPlace(step);
         Handover handover = event instanceof Arrive arrive && !done.isEmpty() ? arrive.handover()
                 : event instanceof Handover own ? own : null;
-        // The reader knows the node whose view or connection has changed, but not the library's actor that did it.
+        // The reader knows the node whose view or connection has changed, but not the library actor that changed it.
         boolean ofNode = handover != null && !effects.isOwn(handover) && (isMachinery(handover)
                 || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.origin(handover).protocol())
                 || handover != null && execution.isOfServer(step);
@@ -180,7 +180,7 @@ public final class Sentences {
                 || handover instanceof Deliver deliver && deliver.message().from().contains("/tcp-");
     }
 
-    /** Takes over the effects of the node's last change of the same value, if that was a moment ago. */
+    /** Absorbs the effects of the node's last change to the same value, if it happened just before. */
     private void continueBurst(int step, String node, List<Note> done) {
         Integer last = bursts.put(List.of(node, done.get(0).about()), step);
         if (last != null && of(last).effects.size() < MAX_EFFECTS
@@ -231,17 +231,17 @@ public final class Sentences {
                 && (!done.isEmpty() || run.kind() == TaskKind.SQL || run.kind() == TaskKind.SQL_RESULT);
     }
 
-    /** Returns true if a step only goes on waiting in a loop that runs all the time. */
+    /** Returns true if a step only keeps waiting in a continuously running loop. */
     private boolean onlyPolls(int step, List<Note> done) {
         return execution.has(step, Kind.WAIT) && done.stream().allMatch(effect -> effect.kind() == Kind.WAIT)
                 && visits.getOrDefault(rarestPlace(step), 0L) > POLLING_VISITS;
     }
 
-    /** Returns the effects that fit into a sentence: the most important kinds, and of these the last. */
+    /** Returns the effects that fit into a sentence: the most important kinds, and the latest among those. */
     static List<Note> kept(List<Note> done) {
         List<Note> kept = new ArrayList<>();
         Set<Clause> seen = new HashSet<>();
-        // Of the log, one warning or else one line is enough.
+        // One log line is enough, preferably a warning.
         Note logged = done.stream().filter(Sentences::isLog).min(Comparator.comparing(Note::kind)).orElse(null);
         for (Note effect : done) {
             boolean mayRepeat = effect.kind() == Kind.CHANGE || SENDS.contains(effect.clause().type());
@@ -279,7 +279,7 @@ public final class Sentences {
                 : " (" + effect.place().replace(file, file.isEmpty() ? "" : "line ") + ")";
     }
 
-    /** Returns the words for an effect that follows another clause. */
+    /** Returns the wording for an effect that follows another clause. */
     static String words(Note effect) {
         return (effect.clause().is(Type.CONSEQUENCE) ? "so " : "") + effect.clause().words();
     }
@@ -302,7 +302,7 @@ public final class Sentences {
         return text.toString();
     }
 
-    /** Returns the words for a command, a fault or another event that no actor handles. */
+    /** Describes a command, a fault or another event that no actor handles. */
     String happening(Event event) {
         if (event instanceof Command command && !command.startsSession()) {
             return command.client() + " sends " + command.text() + " to " + command.node();
@@ -315,7 +315,7 @@ public final class Sentences {
                 : event.words(Excerpt::ofValue);
     }
 
-    /** Returns the words for the reason why an actor runs, or an empty string if its effects say enough. */
+    /** Returns a description of why an actor runs, or an empty string if its effects say enough. */
     private String occasion(Handover handover, String actor) {
         AnnotatedExecution.Creation origin = execution.origin(handover);
         if (handover instanceof Deliver deliver) {
@@ -354,7 +354,7 @@ public final class Sentences {
         };
     }
 
-    /** Returns the effect that begins an exchange with a journal, a database or a service. */
+    /** Returns the effect that starts an exchange with a journal, a database or a service. */
     static Clause exchangeBegins(Run run) {
         String label = Excerpt.ofValue(run.task());
         if (run.owner().endsWith(JOURNAL)) {
@@ -375,7 +375,7 @@ public final class Sentences {
                 : '"' + label + "\" arrives";
     }
 
-    /** Returns the name that explanations have for an actor or thread of a schedule. */
+    /** Returns the name that explanations use for an actor or thread in a schedule. */
     public static String name(String owner) {
         return TestProgram.isTestThread(owner) ? "the test" : MACHINERY.matcher(owner).replaceFirst("")
                 .replaceFirst("^" + TestProgram.NODE + "/user$", "the guardian")
@@ -383,7 +383,7 @@ public final class Sentences {
                 .replaceFirst("(.*)/~flow.*", "a stream of $1").replaceFirst("[^/]*\\.([\\w-]*dispatcher-\\d+)$", "$1");
     }
 
-    /** Returns the text of a message, or only its kind if the text is long. The receiver's step has all of it. */
+    /** Returns the text of a message, or only its kind if the text is long. The receiver's step shows the full text. */
     static String brief(String text) {
         return text.length() <= MAX_SENT_LENGTH || !text.matches("(?s)\\w+ ?[({\\[].*")
                 ? Excerpt.ofValue(text)
@@ -397,7 +397,7 @@ public final class Sentences {
         return rounded >= 1_000_000_000 ? Form.seconds(rounded) : Form.seconds(rounded * 1000).replace("s", "ms");
     }
 
-    /** Returns a string in one line, without packages, and with the names of nodes for their addresses. */
+    /** Returns a string on one line, with packages removed and addresses replaced by node names. */
     static String plain(String text) {
         return ADDRESS.matcher(QUALIFIER.matcher(text).replaceAll("")).replaceAll("$1")
                 .replaceAll("UniqueAddress\\(([^,]+),-?\\d+\\)", "$1").replaceAll("\\s+", " ");

@@ -79,7 +79,7 @@ final class StepEffects {
         }
     }
 
-    /** Returns true if the application has sent or gets a message, or has set a timer. */
+    /** Returns true if the application sent or receives a message, or set a timer. */
     boolean isOwn(Handover handover) {
         return !outline.isInternal(handover) && !outline.isOfLibrary(handover.owner())
                 && !execution.origin(handover).protocol()
@@ -88,7 +88,7 @@ final class StepEffects {
                 || execution.origin(handover).external();
     }
 
-    /** Returns the effects of a step in their order, each as a note with its final clause. */
+    /** Returns the effects of a step in order, each as a note with its final clause. */
     List<Note> of(int step) {
         List<Note> effects = new ArrayList<>();
         String owner = execution.owner(step);
@@ -162,7 +162,7 @@ final class StepEffects {
         };
     }
 
-    /** Returns true for a note that a fault, a change or a send of the same step says as well. */
+    /** Returns true for a note that duplicates a fault, change or send in the same step. */
     private boolean isRedundant(Note note, int step) {
         return switch (note.clause().type()) {
             case STOP ->
@@ -177,7 +177,7 @@ final class StepEffects {
         };
     }
 
-    /** Returns true if the code that waits in a step goes on a moment later. */
+    /** Returns true if the code that waits in a step resumes a moment later. */
     private boolean endsSoon(int step) {
         return IntStream.range(step + 1, Math.min(execution.size(), step + MOMENT_STEPS))
                 .takeWhile(later -> execution.step(later).nanos() - execution.step(step).nanos() < MOMENT_NANOS)
@@ -191,7 +191,7 @@ final class StepEffects {
                 || handled instanceof Fire fire && fire.kind() == TimerKind.WAKE_UP;
     }
 
-    /** Returns false for a write that no other step sees, or that the visible state of its actor sums up. */
+    /** Returns false for a write that no other step sees, or that its actor's visible state already reflects. */
     private boolean isWorthTelling(Note write, int step) {
         NodeChange node = execution.step(step).node();
         boolean shown = node != null && node.node().equals(execution.owner(step)) && !node.after().fields().isEmpty();
@@ -216,7 +216,7 @@ final class StepEffects {
                     Sentences.brief(deliver.message().text()), lost ? Clause.of("%s (lost on the way)", shown) : shown);
             return !isOwn(created) || passedOn ? null : new Note(Kind.ACTION, send, receiver, note.site());
         } else if (execution.origin(created).external()) {
-            // The database's answer is created on the caller's thread, but is not the caller's effect.
+            // The database's response is created on the caller's thread, but is not the caller's effect.
             return ((Run) created).kind() == TaskKind.SQL_RESULT ? null
                     : with(note, Kind.ACTION, Sentences.exchangeBegins((Run) created));
         } else if (note.place().isEmpty()) {
@@ -252,7 +252,7 @@ final class StepEffects {
         }
     }
 
-    /** Adds the messages and records that a fault has destroyed. */
+    /** Adds the messages and records lost to a fault. */
     private void addLosses(int step, List<Note> effects) {
         ended.getOrDefault(step, List.of()).stream().map(Message::delivery)
                 .filter(lost -> isOwn(lost) && !lost.equals(execution.event(step).delivery()))
@@ -266,7 +266,7 @@ final class StepEffects {
         }
     }
 
-    /** Returns the loss of a message, timer or task in a step, or null if it is not worth telling. */
+    /** Returns the loss of a message, timer or task in a step, or null if it is not worth reporting. */
     private Clause loss(Handover lost, int step) {
         if (lost instanceof Deliver deliver) {
             return Clause.of(Type.CONSEQUENCE, "%s is lost", deliver.message().words(Sentences::brief));
@@ -281,7 +281,7 @@ final class StepEffects {
         return Clause.of(Quantity.of(count, "record"));
     }
 
-    /** Returns true if the owner of a timer runs after a crash, but sets no timer any more. */
+    /** Returns true if the owner of a timer runs after a crash, but never sets another timer. */
     private boolean isForgotten(Fire timer, int crash) {
         return execution.origin(timer).site().callee().matches(SETTING_TIMER)
                 && IntStream.range(crash + 1, execution.size()).mapToObj(execution::owner)

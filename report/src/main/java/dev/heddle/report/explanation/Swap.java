@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Two steps whose order decides if an execution passes.
+ * Two steps whose order determines whether an execution passes.
  *
  * @param early the index in the passing execution of the step that comes first there
  * @param late the index in the failing execution of the step that comes first there
@@ -24,7 +24,7 @@ record Swap(int early, int late) {
     /** The number of steps after the first difference that are compared. */
     private static final int WINDOW = 40;
 
-    /** Returns the first two steps that have changed places and concern each other, or null. */
+    /** Returns the first two related steps that have swapped order, or null. */
     static Swap between(Sentences failing, Sentences passing, int end) {
         List<Integer> bad = tellable(failing);
         List<Integer> good = tellable(passing);
@@ -40,7 +40,7 @@ record Swap(int early, int late) {
                 }
             }
             if (!swaps.isEmpty() && !goodEvents.contains(badEvents.get(late))) {
-                // The executions have parted, so all later differences are only consequences.
+                // The executions have diverged, so all later differences are only consequences.
                 break;
             }
         }
@@ -48,7 +48,7 @@ record Swap(int early, int late) {
                 .max(Comparator.comparingInt(swap -> swap.rank(failing, passing, end))).orElse(null);
     }
 
-    /** Prefers steps that both executions know, that concern each other, and that are in the application's code. */
+    /** Prefers steps that exist in both executions, that are related, and that are in the application's code. */
     private int rank(Sentences failing, Sentences passing, int end) {
         boolean inBoth = failing.execution().origin(passing.execution().event(early)).step() >= 0;
         boolean related = !Collections.disjoint(touched(passing, early), touched(failing, late));

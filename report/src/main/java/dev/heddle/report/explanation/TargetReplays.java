@@ -15,7 +15,7 @@ import java.util.List;
 
 /** The replays of a target. A variant must not pass only because it ends early, or skips a command or a fault. */
 record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Replays {
-    /** The number of pending messages that still arrive after a schedule without times. */
+    /** The number of pending messages that still arrive after an untimed schedule ends. */
     private static final int MAX_ARRIVALS = 200;
 
     @Override

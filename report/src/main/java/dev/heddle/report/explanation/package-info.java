@@ -1,2 +1,2 @@
-/** Explains an execution in words: what each event did, and where the execution went wrong. */
+/** Plain-English explanations of an execution: what each event did, and where the execution went wrong. */
 package dev.heddle.report.explanation;

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A JSON object that keeps the order of its members. {@link JsonMapper} writes it. */
+/** A JSON object that preserves member order. {@link JsonMapper} writes it. */
 public final class Json {
     private final Map<String, Object> members = new LinkedHashMap<>();
 

@@ -33,7 +33,9 @@ public record JsonMapper(Path directory) {
     /** The mapper that keeps paths as they are. */
     public static final JsonMapper DEFAULT = new JsonMapper(null);
 
-    /** The characters to escape. The library puts a backslash between {@code <} and a slash, which is then needless. */
+    /**
+     * The characters to escape. The library puts a backslash between {@code <} and a slash, which is then redundant.
+     */
     private static final Pattern UNSAFE = Pattern.compile("<(\\\\(?=/))?|[^ -~]");
 
     /**
@@ -106,7 +108,7 @@ public record JsonMapper(Path directory) {
     /**
      * Converts a {@linkplain #parse parsed} object to a record. Maps become sorted maps.
      *
-     * @throws IllegalArgumentException if a member is missing or has another type, or if a constructor rejects it
+     * @throws IllegalArgumentException if a member is missing or has the wrong type, or if a constructor rejects it
      */
     public <T extends Record> T convert(Object parsed, Class<T> type) {
         try {
@@ -150,7 +152,7 @@ public record JsonMapper(Path directory) {
             return Stream.of(type.getEnumConstants()).filter(one -> one.toString().equals(value)).findAny()
                     .orElseThrow();
         }
-        // Numbers are read from their text, because the keys of an object are strings.
+        // Numbers are parsed from strings, because object keys are always strings.
         return switch (type.getSimpleName()) {
             case "int", "Integer" -> Integer.valueOf(value.toString());
             case "long", "Long" -> Long.valueOf(value.toString());
@@ -175,7 +177,7 @@ public record JsonMapper(Path directory) {
     /**
      * Reads a record from JSON.
      *
-     * @throws IllegalArgumentException if the text is not the JSON of such a record
+     * @throws IllegalArgumentException if the text is not valid JSON for this record type
      */
     public <T extends Record> T read(String text, Class<T> type) {
         return convert(parse(text), type);

@@ -1,2 +1,2 @@
-/** Writes and reads JSON. No other package of the reports or the tools uses the JSON library. */
+/** Writes and reads JSON. No other report or tool package uses the JSON library. */
 package dev.heddle.report.json;

@@ -38,12 +38,12 @@ public record TestReport(String name, List<Case> cases) {
         }
     }
 
-    /** Returns the messages of the errors. */
+    /** Returns the error messages. */
     public List<String> errors() {
         return cases.stream().filter(c -> c.status() == Status.ERROR).map(Case::message).toList();
     }
 
-    /** Returns the names of the files that the reports with these names have. */
+    /** Returns the file names for the given report names. */
     public static Set<String> fileNames(List<String> names) {
         return names.stream().flatMap(name -> Stream.of(xmlFile(name), markdownFile(name))).collect(Collectors.toSet());
     }
@@ -62,7 +62,7 @@ public record TestReport(String name, List<Case> cases) {
         WholeFile.write(directory.resolve(markdownFile(name)), markdown());
     }
 
-    /** Writes {@code TEST-<name>.xml}, in the format of Surefire's reports. */
+    /** Writes {@code TEST-<name>.xml}, in Surefire's report format. */
     public void writeXml(Path directory) throws IOException {
         WholeFile.write(Files.createDirectories(directory).resolve(xmlFile(name)), xml());
     }
@@ -98,7 +98,7 @@ public record TestReport(String name, List<Case> cases) {
                 + ">\n  </testcase>";
     }
 
-    /** Returns a section for a summary in Markdown. */
+    /** Returns a section for a Markdown summary. */
     public String markdown() {
         StringBuilder text =
                 new StringBuilder("## Heddle: " + Markdown.inline(name) + "\n\n| | test | |\n|---|---|---|\n");

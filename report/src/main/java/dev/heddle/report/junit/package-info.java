@@ -1,2 +1,2 @@
-/** Results in JUnit's XML, which CI servers read. */
+/** Results in JUnit XML format, which CI servers read. */
 package dev.heddle.report.junit;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * One execution on a report page.
  *
  * @param name its display name, such as {@code minimized}
- * @param sources the lines of the files that the explanation names, as far as they were found
+ * @param sources the lines of the files that the explanation names, for those files that were found
  */
 public record RecordedExecution(
         String name, SpaceTime diagram, Explanation explanation, SortedMap<String, List<String>> sources) {
@@ -41,7 +41,7 @@ public record RecordedExecution(
                 .put("execution", JsonEvents.object(diagram));
     }
 
-    /** Maps each sender and receiver to the name that the explanation has for it. */
+    /** Maps each sender and receiver to its name in the explanation. */
     private Map<String, String> actors() {
         Map<String, String> names = new TreeMap<>();
         diagram.messages().stream().map(message -> SpaceTime.envelope(message.delivery()))

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The report: one HTML file with its style, script and data, which loads nothing.
+ * The report: a single HTML file that embeds its style, script and data and loads no external resources.
  *
  * <p>Its content security policy allows this script and this style by their hashes and nothing else, so the contents of
  * a message cannot run.

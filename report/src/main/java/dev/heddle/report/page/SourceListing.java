@@ -5,7 +5,7 @@ import dev.heddle.harness.coverage.SourceFile.Reach;
 import dev.heddle.harness.schedule.Quantity;
 import java.util.Locale;
 
-/** A source file that can be unfolded. Its lines are colored by whether they have run. */
+/** A collapsible source listing. Its lines are colored by whether they were executed. */
 public record SourceListing(SourceFile file) implements Section {
 
     @Override
@@ -32,7 +32,7 @@ public record SourceListing(SourceFile file) implements Section {
         return Document.escaped(file.path() + ":" + line);
     }
 
-    /** Returns some lines as HTML. */
+    /** Returns a range of lines as HTML. */
     String lines(int first, int last, boolean withAnchors) {
         StringBuilder html = new StringBuilder("<pre class=\"source\" tabindex=\"0\">");
         for (int line = Math.max(1, first); line <= Math.min(last, file.text().size()); line++) {

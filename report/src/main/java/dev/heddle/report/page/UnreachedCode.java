@@ -6,10 +6,10 @@ import dev.heddle.harness.coverage.SourceFile.Role;
 import java.util.Comparator;
 import java.util.List;
 
-/** The handlers and {@code catch} blocks that never ran. Those of files that were used at all come first. */
+/** The handlers and {@code catch} blocks that never ran. Those in files where some code ran come first. */
 public record UnreachedCode(String title, List<SourceFile> files) implements Section {
 
-    /** The number of blocks that are shown before the rest is folded, and the lines of each. */
+    /** The number of blocks shown before the rest are collapsed, and the number of lines shown per block. */
     private static final int MAX_SHOWN = 8;
     private static final int MAX_LINES = 2;
 

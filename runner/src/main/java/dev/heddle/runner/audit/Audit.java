@@ -42,10 +42,10 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
     private record Other(String description, List<String> flags, Region region) {}
 
     /**
-     * The result of an audit.
+     * The result of a determinism check.
      *
-     * @param message one line about a failure, or null
-     * @param steps the number of steps of the first recording
+     * @param message a one-line failure description, or null
+     * @param steps the number of steps in the first recording
      * @param compared descriptions of the other recordings
      * @param difference the first difference from the last recording compared, or null
      */

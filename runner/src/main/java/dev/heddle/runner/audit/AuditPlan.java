@@ -24,12 +24,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The executions that an audit repeats.
+ * The executions that a determinism check repeats.
  *
  * @param schedule the schedule to replay, or null to fuzz
  */
 public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions options, int executions) {
-    /** A finished recording, with the first rejected or diverged outcome, or null. */
+    /** A finished recording, with the first unsupported or diverged outcome, or null. */
     public record Recorded(long steps, Outcome failure) {
         public int exit() {
             if (failure == null) {
@@ -70,7 +70,7 @@ public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions 
         }
     }
 
-    /** Returns the first random execution that its own schedule does not repeat, with the difference. */
+    /** Returns the first random execution that its own schedule does not reproduce, with the difference. */
     public Optional<String> unrepeatable(Target instance) {
         if (schedule != null) {
             return Optional.empty();

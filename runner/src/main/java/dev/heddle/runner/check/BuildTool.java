@@ -20,7 +20,7 @@ public enum BuildTool {
     }
 
     public static BuildTool present() {
-        // A project of Gradle need not have a build file of its own, and may have a POM too.
+        // A Gradle project need not have its own build file, and may also have a POM.
         return System.getProperty("org.gradle.test.worker") != null ? GRADLE : in(Path.of(""));
     }
 

@@ -10,24 +10,22 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The test that has called Heddle. It builds the failures of its cases.
+ * The test that called Heddle. Creates the errors for its failed cases.
  *
  * @param method the test method
- * @param stack the stack trace of failures
+ * @param stack the stack trace to use for failures
  */
 public record CallingTest(String testClass, String method, StackTraceElement[] stack) {
     private static final String RUNNER = "dev.heddle.runner.";
     private static final int MAX_CAUSES = 16;
 
-    /** Returns a test method. The stack trace of failures contains only this method. */
+    /** Returns a test method. Failure stack traces contain only this method. */
     public static CallingTest ofMethod(String testClass, String method) {
         return new CallingTest(testClass, method,
                 new StackTraceElement[] {new StackTraceElement(testClass, method, null, -1)});
     }
 
-    /**
-     * Returns the test that called {@code Heddle}. The stack trace of failures begins with the caller.
-     */
+    /** Returns the test that called {@code Heddle}. Failure stack traces start at the caller. */
     static CallingTest ofCaller(String scenario) {
         List<StackTraceElement> stack = Stream.of(new Throwable().getStackTrace())
                 .dropWhile(frame -> frame.getClassName().startsWith("dev.heddle.Heddle")

@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The result of a test case. JUnit and the Maven plugin present it without judging it again. A mistake in the scenario
- * or the settings is a {@link UsageException} instead. The component names are the JSON keys.
+ * The result of a test case. JUnit and the Maven plugin present it without re-evaluating it. A mistake in the scenario
+ * or the settings causes a {@link UsageException} instead. The component names are the JSON keys.
  *
  * @param message one line, or empty if the case passed
  * @param details the explanation and the next steps; if the case passed, the limits of what it checked
  */
 public record CaseResult(TestStatus status, String message, List<String> details) {
     private static final int MAX_LINES = 200;
-    /** The numbers of lines that are shown from the beginning and from the end of a longer text. */
+    /** The number of lines shown from the start and from the end of long output. */
     private static final int HEAD = 60;
     private static final int TAIL = 20;
 
@@ -37,7 +37,7 @@ public record CaseResult(TestStatus status, String message, List<String> details
     }
 
     /**
-     * Returns the failure of a target that did something uncontrolled.
+     * Returns the failure for a target with uncontrolled behavior.
      *
      * @param replay the command that replays the execution
      */
@@ -54,7 +54,7 @@ public record CaseResult(TestStatus status, String message, List<String> details
         return List.of("replay it alone:", "  " + command);
     }
 
-    /** Shortens a long stack to its two ends. */
+    /** Shortens a long stack trace to its first and last lines. */
     private static List<String> folded(List<String> lines) {
         List<String> shown = new ArrayList<>(lines);
         if (lines.size() > MAX_LINES) {
@@ -64,7 +64,7 @@ public record CaseResult(TestStatus status, String message, List<String> details
         return shown;
     }
 
-    /** Returns this result with more lines at its end. */
+    /** Returns this result with the given lines appended. */
     CaseResult with(List<String> lines) {
         return new CaseResult(status, message, Stream.concat(details.stream(), lines.stream()).toList());
     }

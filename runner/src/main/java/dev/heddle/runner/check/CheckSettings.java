@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The settings of a check, and its parts. */
+/** A check's settings and test cases. */
 public final class CheckSettings implements Fuzzer {
     /** The settings in the test's code. Tests may run in parallel, so a check has one worker by default. */
     private SettingValues own = SettingValues.NONE.with(Settings.JOBS, 1);
@@ -40,7 +40,7 @@ public final class CheckSettings implements Fuzzer {
         }
     }
 
-    /** Sets a setting from {@code NAME=VALUE}, in which the value is written as in a property. */
+    /** Applies a setting given as {@code NAME=VALUE}, where the value uses property syntax. */
     public void assign(String assignment) {
         String[] parts = assignment.split("=", 2);
         if (parts.length == 1 || parts[1].isBlank()) {
@@ -74,7 +74,7 @@ public final class CheckSettings implements Fuzzer {
     }
 
     /**
-     * Returns the parts of the check: each saved schedule, and the search.
+     * Returns the check's test cases: each saved schedule, and the search.
      *
      * @param caller a class whose loader finds the application
      * @param properties returns the value of a property such as {@code heddle.seed}, or null
@@ -105,11 +105,11 @@ public final class CheckSettings implements Fuzzer {
     }
 
     /**
-     * Returns false for the schedule of another test. This scenario is then checked as usual, so that a variable
-     * that was left in a shell cannot make it pass.
+     * Returns false for another test's schedule. This scenario is then checked as usual, so that a leftover shell
+     * variable cannot make it pass.
      */
     private static boolean isOwn(Path schedule, ScenarioName scenario, Class<?> caller) {
-        // The case of a file that is missing or has no target reports that.
+        // If the file is missing or has no target, its test case reports the problem.
         String target = Files.isRegularFile(schedule) ? Corpus.targetOf(schedule).orElse(scenario.id()) : scenario.id();
         if (scenario.isNamedBy(target) || ScenarioName.isOrphan(target, caller.getClassLoader())) {
             return true;
@@ -123,12 +123,12 @@ public final class CheckSettings implements Fuzzer {
                 + "; correct its target, or delete it; if it is another module's, give each module its own corpus");
     }
 
-    /** Finds and configures the target of a header. */
+    /** Finds and configures the target named in a header. */
     static ResolvedTarget open(TargetSource source, Header header) {
         return guarded(() -> ResolvedTarget.open(source, header, ""));
     }
 
-    /** Loads or configures a scenario. A scenario that hangs is an error of the test. */
+    /** Loads or configures a scenario. A scenario that hangs is a test error. */
     static <T> T guarded(Callable<T> work) {
         try {
             return HangGuard.open(work);

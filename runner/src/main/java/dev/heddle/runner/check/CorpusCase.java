@@ -8,9 +8,9 @@ import dev.heddle.runner.schedule.ScheduleFile;
 import java.nio.file.Path;
 
 /**
- * Replays a schedule of the corpus.
+ * Replays a regression schedule.
  *
- * @param name the path in the corpus
+ * @param name the path within the regression schedule directory
  */
 record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario loaded, CallingTest test)
         implements Runnable {

@@ -34,7 +34,7 @@ final class FreshLoaderVerifier implements Verifier {
                     && violated.violation().sameShape(schedule.header().violation())) {
                 return Verification.CONFIRMED;
             } else if (outcome instanceof Outcome.Rejected rejected && rejected.uncontrolled().exceedsLimit()) {
-                // The limit depends on the machine, so it says nothing against the violation.
+                // The limit depends on the machine, so reaching it does not disprove the violation.
                 return Verification.NONE;
             }
             return outcome instanceof Outcome.Rejected rejected

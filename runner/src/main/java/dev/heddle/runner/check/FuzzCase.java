@@ -19,7 +19,7 @@ record FuzzCase(SearchSettings settings, ScenarioName scenario, LoadedScenario l
         CallingTest test) implements Runnable {
     @Override
     public void run() {
-        // The schedules stay, because a search with another seed may not find them again.
+        // The schedules are kept, because a search with another seed may not find them again.
         RunFiles.deleteEarlier(directory(), name -> name.endsWith(".html"));
         try (TestLog log = new TestLog(test.method(), "loading the scenario")) {
             test.announce("", loaded.judge(source -> search(source, log)));
@@ -41,7 +41,7 @@ record FuzzCase(SearchSettings settings, ScenarioName scenario, LoadedScenario l
                 .judge(new ScenarioSummary(result).saveIn(files));
     }
 
-    /** Returns the test's directory below the output directory of the build. */
+    /** Returns the test's directory under the build's output directory. */
     private Path directory() {
         return BuildTool.present().output().resolve("heddle").resolve(test.testClass() + "." + test.method());
     }

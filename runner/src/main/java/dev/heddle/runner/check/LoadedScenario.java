@@ -14,13 +14,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
 /**
- * The scenario of a test. Tests pass their class loaders on to later tests, because loading and compiling the classes
- * of a cluster takes seconds. A loader that is not passed on stays open, because a thread may hang in its classes.
+ * A test's scenario. Tests pass their class loaders on to later tests, because loading and compiling cluster classes
+ * takes seconds. A loader that is not passed on stays open, because a thread may be stuck in its classes.
  */
 final class LoadedScenario {
     /**
-     * The class loaders that no test uses now, by the loader and the classpath of their tests. A build tool that keeps
-     * its JVM drops the loader of the tests when it has compiled them again.
+     * The idle class loaders, keyed by test class loader and classpath. A build tool that reuses its JVM discards the
+     * test class loader after recompiling the tests.
      */
     private static final Map<ClassLoader, Map<List<Path>, Queue<TargetClassPath>>> SPARE = new WeakHashMap<>();
 
@@ -37,7 +37,7 @@ final class LoadedScenario {
         }
     }
 
-    /** Runs one case of the test. If the case throws an exception, its class loaders are not used again. */
+    /** Runs one case of the test. If the case throws an exception, its class loaders are not reused. */
     CaseResult judge(Function<TargetSource, CaseResult> testCase) {
         ScenarioSource source = CheckSettings.guarded(() -> new ScenarioSource(scenario, classPath, spare));
         CaseResult result = testCase.apply(source);
@@ -45,7 +45,7 @@ final class LoadedScenario {
         return result;
     }
 
-    /** Returns a factory whose classes have not run yet, so that their static fields hold no state of a search. */
+    /** Returns a factory whose classes have not run yet, so that their static fields hold no state from a search. */
     TargetFactory fresh() {
         return CheckSettings.guarded(() -> new ScenarioSource(scenario, classPath)).factory();
     }

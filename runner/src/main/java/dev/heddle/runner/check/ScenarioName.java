@@ -67,7 +67,7 @@ public record ScenarioName(String type, String method) {
         }
     }
 
-    /** Returns the name in schedules and on the command line. */
+    /** Returns the name used in schedules and on the command line. */
     String id() {
         return method.isEmpty() ? type : type + "#" + method;
     }
@@ -78,8 +78,8 @@ public record ScenarioName(String type, String method) {
     }
 
     /**
-     * Returns true if a schedule's target is meant to be a scenario, but a loader has no such scenario. The targets of
-     * existing tests contain a colon, and those of the command line are lower-case words.
+     * Returns true if a schedule's target is meant to be a scenario, but the loader has no such scenario. The targets
+     * of existing tests contain a colon, and command-line targets are lower-case words.
      */
     static boolean isOrphan(String target, ClassLoader loader) {
         ScenarioName name = parse(target);

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A test case that replays a schedule of the corpus. It fails if an invariant is violated.
+ * A test case that replays a regression schedule. It fails if an invariant is violated.
  *
  * <p>A schedule that records a violation was kept because of a bug. Once the bug is fixed, the actors often behave
  * differently and a strict replay diverges. Then the schedule is replayed leniently, and the case is skipped if no
@@ -25,9 +25,9 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
     private static final int MAX_PENDING = 5;
 
     /**
-     * Replays the schedule and judges the result.
+     * Replays the schedule and evaluates the result.
      *
-     * @throws UsageException if the scenario or the schedule has a mistake
+     * @throws UsageException if the scenario or the schedule is invalid
      */
     public CaseResult judge() {
         Replay.Result strict = replay(false);

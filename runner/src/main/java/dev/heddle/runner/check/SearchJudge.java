@@ -20,10 +20,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The rules that turn the result of a search into the result of a test case.
+ * The rules that turn a search result into a test case result.
  *
  * @param corpus the directory in which the user keeps schedules
- * @param keep true to copy a failure into the corpus, false to show the command that copies it
+ * @param keep true to copy a failing schedule into that directory, false to show the command that copies it
  */
 public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
     private static final List<String> NOT_DETERMINISTIC = List.of(
@@ -33,10 +33,10 @@ public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
                     + " or a file. 'heddle audit' finds the reason.");
 
     /**
-     * Judges a search.
+     * Evaluates a search.
      *
-     * @param page the page about the search, or null
-     * @throws UsageException if the scenario has a mistake, or the search checked nothing
+     * @param page the search's report page, or null
+     * @throws UsageException if the scenario is invalid, or the search checked nothing
      */
     public CaseResult judge(Path page) {
         if (result.exit() == ExitCode.USAGE) {
@@ -93,7 +93,7 @@ public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
         return "not minimized" + (refused ? ": " + find.minimized().refusal().message() : "");
     }
 
-    /** Keeps a replayable find in the corpus, or says how to. Returns the lines for the user. */
+    /** Saves a replayable failure as a regression schedule, or explains how to. Returns the lines to show the user. */
     public List<String> keeping(ScenarioFailure find) {
         String name = CorpusPlace.name(ScenarioName.parse(result.options().header().target()).type(),
                 find.shortestViolation().invariant(), result.options().header().seed());
@@ -104,7 +104,10 @@ public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
         }
     }
 
-    /** Copies a schedule into the corpus, or returns the command that does. Neither replaces an existing file. */
+    /**
+     * Copies a schedule into the regression schedule directory, or returns the command that does so. Neither replaces
+     * an existing file.
+     */
     private List<String> keeping(Path file, CorpusPlace place) throws IOException {
         if (place.kept()) {
             return List.of("it is in the corpus already: " + place.file());

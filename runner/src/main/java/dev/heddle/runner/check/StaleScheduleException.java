@@ -1,6 +1,6 @@
 package dev.heddle.runner.check;
 
-/** A saved schedule that shows no violation and cannot be followed exactly any more. */
+/** Thrown if a saved schedule shows no violation and can no longer be replayed exactly. */
 public final class StaleScheduleException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

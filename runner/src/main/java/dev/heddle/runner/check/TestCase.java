@@ -4,7 +4,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.runner.UsageException;
 
 /**
- * A part of a check: a saved schedule, or a search.
+ * One test case in a check: a saved schedule, or a search.
  *
  * @param name the name for reports and IDEs
  */

@@ -12,13 +12,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the classpath of a test, independent of the build tool or IDE. */
+/** Finds a test's classpath, regardless of the build tool or IDE. */
 public final class TestClassPath {
     private TestClassPath() {}
 
     /**
-     * Returns the existing directories and jars. Those of the test's own loader come first, because the JVM's classpath
-     * may be that of a build tool with other versions of the same classes.
+     * Returns the existing directories and jars. Entries from the test's own loader come first, because the JVM's
+     * classpath may be the build tool's, with different versions of the same classes.
      */
     public static List<Path> of(Class<?> test) {
         Set<Path> paths = new LinkedHashSet<>();

@@ -5,18 +5,18 @@ import dev.heddle.runner.RunListener;
 import dev.heddle.runner.StatusLog;
 import dev.heddle.runner.pipeline.ScenarioFailure;
 
-/** Prints the notes of a test to standard error and, if the test takes long, what it is doing. */
+/** Prints a test's notes to standard error and, if the test runs for a long time, its progress. */
 public final class TestLog extends StatusLog implements RunListener {
     static {
         TargetClassPath.beforeWeaving(TestLog::print);
     }
 
     private final String test;
-    /** The shutdown hook that tells why a test has no result. */
+    /** The shutdown hook that reports why a test has no result. */
     private final Thread onShutdown;
 
     /**
-     * @param test the name that precedes each line of the status
+     * @param test the name that precedes each status line
      * @param work what the test does first
      */
     public TestLog(String test, String work) {
@@ -32,7 +32,7 @@ public final class TestLog extends StatusLog implements RunListener {
         System.err.println("heddle: " + message);
     }
 
-    /** Tells of a violation at once, because minimizing it may take minutes. */
+    /** Reports a violation immediately, because minimizing it may take minutes. */
     void found(ScenarioFailure find) {
         if (find.violation() != null) {
             print(test + ": " + find.violation().headline());
@@ -50,7 +50,7 @@ public final class TestLog extends StatusLog implements RunListener {
         try {
             Runtime.getRuntime().removeShutdownHook(onShutdown);
         } catch (IllegalStateException shuttingDown) {
-            // The hook is running already.
+            // The hook is already running.
         }
     }
 }

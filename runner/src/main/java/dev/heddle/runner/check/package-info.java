@@ -1,5 +1,5 @@
 /**
- * Checks of scenarios in tests: {@code CheckSettings} finds the scenario in the classpath of the test, replays
- * its corpus, and fuzzes it.
+ * Scenario checks in tests: {@code CheckSettings} finds the scenario on the test classpath, replays
+ * its regression schedules, and fuzzes it.
  */
 package dev.heddle.runner.check;

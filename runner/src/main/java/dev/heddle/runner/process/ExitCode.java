@@ -18,7 +18,7 @@ public final class ExitCode {
 
     private ExitCode() {}
 
-    /** Returns the rank of a code. Among several results, the one with the lowest rank decides. */
+    /** Returns the rank of a code. Among several results, the one with the lowest rank wins. */
     public static int rank(int code) {
         return PRECEDENCE.indexOf(code);
     }

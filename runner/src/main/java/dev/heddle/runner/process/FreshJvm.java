@@ -19,16 +19,16 @@ import java.util.regex.Pattern;
 
 /** Runs this program in child JVMs with the same binary, flags and classpath. */
 public class FreshJvm {
-    /** The lines about a child's progress, which are not part of its result. */
+    /** A child's progress lines, which are not part of its result. */
     private static final Pattern PROGRESS = Pattern.compile("(?m)^" + Launch.PROGRESS + ".*\\R");
-    /** The time limit of a child JVM. */
+    /** The time limit for a child JVM. */
     private static final long LIMIT_MINUTES = 30;
     /** Flags that are not passed on, as only one process can use a debugger's port or write a class archive. */
     private static final List<String> OWN =
             List.of("-agentlib:jdwp", "-Xrunjdwp", "-Xdebug", "-XX:ArchiveClassesAtExit",
                     "-XX:+AutoCreateSharedArchive");
 
-    // System properties are read before any code of the application runs, which may change them.
+    // System properties are read before any application code runs, because that code may change them.
 
     /** The command that the user types instead of {@code java -jar heddle.jar}, or null; set by the script. */
     static final String SCRIPT = System.getProperty("heddle.command");
@@ -56,13 +56,13 @@ public class FreshJvm {
         this(mainClass, CLASS_PATH);
     }
 
-    /** Creates JVMs with another classpath than that of this JVM. */
+    /** Creates JVMs with a different classpath from this JVM's. */
     public FreshJvm(String mainClass, String classPath) {
         this.mainClass = mainClass;
         this.classPath = classPath;
     }
 
-    /** Runs the program and waits for its end. */
+    /** Runs the program and waits for it to exit. */
     public Result run(List<String> moreFlags, List<String> arguments) throws IOException {
         Path directory = directories.create("heddle-jvm-");
         Path out = directory.resolve("out");
@@ -110,7 +110,7 @@ public class FreshJvm {
         directories.deleteAll();
     }
 
-    /** Returns the command line of a JVM with the binary, flags and classpath of this one. */
+    /** Returns the command line for a JVM with the same binary, flags and classpath as this one. */
     List<String> command(List<String> moreFlags, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(JAVA);
@@ -125,7 +125,7 @@ public class FreshJvm {
 
     /**
      * Returns true if this JVM was started with {@code -jar}, and the child runs the main class of that jar. The child
-     * must then start in the same way, because the start decides the identity hashes of some classes of the JDK.
+     * must then start in the same way, because the launch mode determines the identity hashes of some JDK classes.
      */
     private boolean startsLikeThisJvm() {
         if (!classPath.equals(CLASS_PATH) || !(JAVA_COMMAND + " ").startsWith(classPath + " ")) {

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Handles the end of the process (Ctrl-C, SIGTERM) while a command is running.
+ * Handles process termination (Ctrl-C, SIGTERM) while a command is running.
  *
  * <p>A command that can save partial results registers an action with {@link #onInterrupt}, and gets time to finish.
- * Any other command ends at once, after a last message.
+ * Any other command exits immediately after a final message.
  */
 public final class Interrupts {
     private static final long GRACE_SECONDS = 20;
@@ -21,7 +21,7 @@ public final class Interrupts {
     private volatile Runnable lastWords = () -> {};
     private volatile Consumer<Throwable> exited = caller -> {};
 
-    /** Returns true if the process was told to end. */
+    /** Returns true if the process was asked to terminate. */
     public boolean requested() {
         return requested;
     }
@@ -37,12 +37,12 @@ public final class Interrupts {
         }
     }
 
-    /** Sets the action that prints a last message if the command cannot finish in time. */
+    /** Sets the action that prints a final message if the command cannot finish in time. */
     public void lastWords(Runnable words) {
         lastWords = words;
     }
 
-    /** Sets the handler for an application that ends the process. It receives the caller's stack. */
+    /** Sets the handler for an application that terminates the process. It receives the caller's stack. */
     public void onExit(Consumer<Throwable> report) {
         exited = report;
     }
@@ -55,8 +55,8 @@ public final class Interrupts {
     /**
      * Installs the shutdown hook.
      *
-     * @param end halts the process; takes false if the application called {@code System.exit}
-     * @return false if the process is ending already
+     * @param end halts the process; receives false if the application called {@code System.exit}
+     * @return false if the process is already shutting down
      */
     public boolean install(Consumer<Boolean> end) {
         try {

@@ -11,20 +11,20 @@ import java.util.stream.Stream;
 
 /** The command lines of this process, as reports show them. */
 public final class Launch {
-    /** The prefix of the lines in standard error that tell what this process is doing. */
+    /** The prefix of progress lines on standard error. */
     public static final String PROGRESS = "progress: ";
 
-    /** The prefix of the lines of the result that a build tool shows before this process has ended. */
+    /** The prefix of result lines that a build tool shows before this process exits. */
     public static final String RESULT = "result: ";
 
     /** The property in which a build plugin passes the prefix of its replay command. */
     private static final String REPLAY = "heddle.replay";
-    /** The property with the directory from which that command resolves a relative path. */
+    /** The property that holds the directory against which the replay command resolves a relative path. */
     private static final String MODULE = "heddle.module";
 
     private Launch() {}
 
-    /** Returns a command line of this program, quoted for a shell. */
+    /** Returns a command line for this program, quoted for a shell. */
     public static String commandLine(List<String> arguments) {
         return program() + arguments.stream().map(a -> " " + quoted(Secrets.maskArgument(a)))
                 .collect(Collectors.joining());
@@ -40,12 +40,12 @@ public final class Launch {
                 : ofBuild + quoted(inModule ? schedule.substring(module.length() + 1) : schedule);
     }
 
-    /** Returns true if a build tool has started this JVM, and shows its messages. */
+    /** Returns true if a build tool started this JVM and shows its messages. */
     public static boolean isInBuild() {
         return System.getProperty(REPLAY) != null;
     }
 
-    /** Returns the seconds since the start of the process. */
+    /** Returns the seconds since the process started. */
     public static double secondsSinceStart() {
         return ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
     }

@@ -3,16 +3,16 @@ package dev.heddle.runner.process;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Ends a child JVM whose parent was killed, and so could not end the child itself. */
+/** Terminates a child JVM whose parent was killed before it could stop the child. */
 public final class ParentProcess {
-    /** The environment variable with the parent's process id. The Maven plugin sets it too. */
+    /** The environment variable that holds the parent's process id. The Maven plugin sets it too. */
     static final String VARIABLE = "HEDDLE_PARENT_PID";
 
     private static final long POLL_NANOS = 500_000_000L;
 
     private ParentProcess() {}
 
-    /** Kills the children of this JVM and runs an action once its parent has ended, if Heddle is the parent. */
+    /** If Heddle started this JVM, kills this JVM's children and runs an action when the parent exits. */
     public static void onEnd(Runnable halt) {
         String pid = System.getenv(VARIABLE);
         if (pid == null) {

@@ -36,7 +36,7 @@ public final class TemporaryDirectories {
             try {
                 delete(directory);
             } catch (IOException e) {
-                // The process is ending, and the operating system cleans its temporary directory.
+                // The process is exiting, and the operating system cleans up its temporary directory.
             }
         }
     }

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A directory of schedules, possibly of several scenarios.
+ * A directory of schedules, possibly for several scenarios.
  *
  * @param target accepts the names of the targets whose schedules are wanted
  */

@@ -23,10 +23,10 @@ import java.util.function.Supplier;
  * A schedule file with the line number of each event.
  *
  * @param name the file, as the user named it
- * @param lines the number of each event's line, from 1
+ * @param lines the 1-based line number of each event
  */
 public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, ScheduleOrigin origin) {
-    /** Reads a schedule file. An unreadable file is a {@link UsageException}. */
+    /** Reads a schedule file. An unreadable file causes a {@link UsageException}. */
     public static ScheduleFile read(String name) {
         try {
             Path path = Path.of(name);
@@ -49,9 +49,9 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
     }
 
     /**
-     * Parses a schedule that is a part of another file.
+     * Parses a schedule that is embedded in another file.
      *
-     * @param place the words by which an error names the text
+     * @param place the location to show in error messages
      */
     public static Schedule parse(String place, String text) {
         try {
@@ -80,8 +80,8 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
     }
 
     /**
-     * Runs code that follows the schedule. Throws a {@link UsageException} if the target does not know one of its nodes
-     * or commands.
+     * Runs code that replays the schedule. Throws a {@link UsageException} if the target does not recognize one of its
+     * nodes or commands.
      */
     public <T> T followed(Supplier<T> work) {
         try {
@@ -108,7 +108,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
         return new ScheduleFile(name, new Schedule(header, schedule.events()), lines, origin);
     }
 
-    /** Returns the line number of an event; both count from 1. */
+    /** Returns the line number of an event; both are 1-based. */
     public int line(int event) {
         return lines.get(event - 1);
     }

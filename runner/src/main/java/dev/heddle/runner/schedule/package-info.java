@@ -1,2 +1,2 @@
-/** Schedule files, and the directories that keep them. */
+/** Schedule files, and the directories that hold them. */
 package dev.heddle.runner.schedule;

@@ -16,26 +16,26 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Reads settings from the properties and the environment variables of a build, and rejects unknown names. */
+/** Reads settings from a build's properties and environment variables, and rejects unknown names. */
 public final class BuildProperties {
     private static final String JUNIT_FILE = "junit-platform.properties";
 
     /**
-     * The properties that are not settings: the parameters of the Maven plugin, which Maven also passes to tests, those
-     * by which Heddle's tools start each other, and the usual name for Heddle's version in a build.
+     * The properties that are not settings: the Maven plugin's parameters, which Maven also passes to tests, those
+     * that Heddle's tools use to launch each other, and the usual name for Heddle's version in a build.
      */
     private static final List<String> OTHERS = List.of(
             "arguments", "jvmArguments", "out", "reports", "scenarios", "schedules", "skip",
             "command", "log", "module", "noStatus", "replay", "test", "testCommand", "version");
 
-    /** The environment variables of Heddle that are not settings. */
+    /** The Heddle environment variables that are not settings. */
     private static final List<String> OTHER_VARIABLES = List.of("HEDDLE_CACHE", "HEDDLE_JAVA_OPTIONS",
             "HEDDLE_JOIN_SECRET", "HEDDLE_MASKED_OPTIONS", "HEDDLE_PARENT_PID", "HEDDLE_POSTGRES");
 
     private BuildProperties() {}
 
     /**
-     * Returns the settings of the tests in this JVM. Properties and environment variables override
+     * Returns the settings for the tests in this JVM. Properties and environment variables override
      * {@value #JUNIT_FILE}.
      *
      * @param properties returns the value of a property, or null
@@ -58,17 +58,17 @@ public final class BuildProperties {
     }
 
     /**
-     * Returns the settings in some properties, or else in their environment variables.
+     * Returns the settings from the given properties, falling back to the corresponding environment variables.
      *
      * @param properties returns the value of a property, or null
-     * @throws UsageException if a value is invalid, or the name of a variable is misspelled
+     * @throws UsageException if a value is invalid, or a variable name is misspelled
      */
     public static SettingValues read(UnaryOperator<String> properties, Map<String, String> environment) {
         new TreeSet<>(environment.keySet()).forEach(BuildProperties::requireNoTypo);
         SettingValues values = SettingValues.NONE;
         for (Setting<?> setting : Settings.all()) {
             String property = properties.apply(setting.property());
-            // CI systems set a variable that has no value to the empty string, which must not switch a flag on.
+            // CI systems set a variable that has no value to the empty string, which must not enable a flag.
             String variable = environment.getOrDefault(setting.variable(), "");
             if (property != null) {
                 values = values.withText(setting, setting.property(), property);
@@ -100,7 +100,7 @@ public final class BuildProperties {
                 && Objects.equals(properties.apply(name), file.getProperty(name)) ? null : properties.apply(name);
     }
 
-    /** Rejects the unknown ones among those properties that begin with {@value Setting#PREFIX}. */
+    /** Rejects unknown properties that start with {@value Setting#PREFIX}. */
     public static void requireKnown(Collection<String> properties) {
         List<String> known = Stream.concat(Settings.all().stream().map(Setting::name), OTHERS.stream()).toList();
         for (String property : new TreeSet<>(properties)) {
@@ -126,7 +126,7 @@ public final class BuildProperties {
         }
     }
 
-    /** Reads JUnit's file of configuration parameters, whose names JUnit does not reveal to extensions. */
+    /** Reads JUnit's configuration file, because JUnit does not expose parameter names to extensions. */
     private static Properties junitFile() {
         Properties values = new Properties();
         ClassLoader loader = Thread.currentThread().getContextClassLoader();

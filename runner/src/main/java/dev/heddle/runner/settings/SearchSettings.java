@@ -31,12 +31,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Turns the settings for a scenario into the header and the options of its search, for all ways in. */
+/** Converts a scenario's settings into a header and search options, for all entry points. */
 public record SearchSettings(SettingValues values) {
     private static final String NO_BUG = "none";
     private static final long EXECUTIONS_IN_BUILD = 1_000;
 
-    /** Returns the settings of a search in a build. By default it is not timed, so its result is always the same. */
+    /**
+     * Returns the settings of a search in a build. By default it has no time limit, so its result is always the same.
+     */
     public static SearchSettings inBuild(SettingValues values) {
         return new SearchSettings(
                 values.with(Settings.SEED, values.seed()).withDefaultLimit(Settings.EXECUTIONS, EXECUTIONS_IN_BUILD));
@@ -55,7 +57,7 @@ public record SearchSettings(SettingValues values) {
                 + values.find(Settings.SHARD).map(shard -> ", shard " + shard).orElse("");
     }
 
-    /** Returns the header with which a target is opened for new executions; see {@link #complete}. */
+    /** Returns the header used to open a target for new executions; see {@link #complete}. */
     public Header header(String target, long seed) {
         return withChecks(Header.of(target, values.get(Settings.NODES), seed)
                 .withNetwork(values.get(Settings.NETWORK)).withBugs(bugs()).withTargetOptions(targetOptions(target))
@@ -71,7 +73,7 @@ public record SearchSettings(SettingValues values) {
                 Stream.concat(stillSkipped, values.get(Settings.SKIP_INVARIANTS).stream()).distinct().toList()));
     }
 
-    /** Returns the seeded bugs without 'none'. */
+    /** Returns the seeded bugs, excluding 'none'. */
     public List<String> bugs() {
         List<String> given = values.get(Settings.BUGS);
         if (given.contains(NO_BUG) && given.size() > 1) {
@@ -133,7 +135,7 @@ public record SearchSettings(SettingValues values) {
                 values.find(Settings.SHARD).map(Distribution::of).orElse(distribution), values.accepted());
     }
 
-    /** Returns the options with which executions of a target are generated and checked. */
+    /** Returns the options for generating and checking a target's executions. */
     public SearchOptions search(ResolvedTarget resolved) {
         Header header = resolved.header();
         return new SearchOptions(header, Set.copyOf(resolved.invariants()),
@@ -170,7 +172,7 @@ public record SearchSettings(SettingValues values) {
                 values.find(Settings.COMMANDS).orElse(target.preferences().commands()), faults, weights);
     }
 
-    /** Rejects a weight for a fault that is off. */
+    /** Rejects a weight for a disabled fault. */
     private void requireFaultOn(String move, Set<FaultKind> faults, NetworkKind network) {
         Optional<FaultKind> fault = Faults.ofMove(move);
         if (fault.isEmpty() || faults.contains(fault.get())) {

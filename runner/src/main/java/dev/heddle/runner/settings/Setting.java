@@ -3,7 +3,7 @@ package dev.heddle.runner.settings;
 import java.util.Locale;
 
 /**
- * A row of the table of {@link Settings}.
+ * A row in the {@link Settings} table.
  *
  * @param name the name in camel case, from which all other spellings are derived
  * @param help one or two sentences. They describe the default if the type has none.
@@ -17,7 +17,9 @@ public record Setting<T>(String name, ValueType<T> type, Role role, String help)
         SCENARIOS, EXISTING_TESTS, BOTH
     }
 
-    /** The subject of a setting. It decides which commands have the setting, and where the reference page lists it. */
+    /**
+     * The subject of a setting. It determines which commands accept the setting, and where the reference page lists it.
+     */
     public enum Topic {
         /** The system under test. A schedule records these settings. */
         TARGET,
@@ -45,7 +47,7 @@ public record Setting<T>(String name, ValueType<T> type, Role role, String help)
         return role.topic;
     }
 
-    /** Returns the option, such as {@code --max-deliveries}. An option that is repeated for each value is singular. */
+    /** Returns the option, such as {@code --max-deliveries}. Repeatable options have singular names. */
     public String option() {
         String words = name.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
         return "--" + (type.arity() == ValueType.Arity.REPEATED ? words.replaceFirst("s$", "") : words);
@@ -65,7 +67,7 @@ public record Setting<T>(String name, ValueType<T> type, Role role, String help)
         return property.replace('.', '_').toUpperCase(Locale.ROOT);
     }
 
-    /** Returns the help, followed by the default if that is a constant. */
+    /** Returns the help text, followed by the default if that is a constant. */
     public String description() {
         return help + type.defaultText().map(text -> " Default: " + text + ".").orElse("");
     }

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings that a user has given. Instances are immutable, and contain only valid values. */
+/** The settings that a user specified. Instances are immutable, and contain only valid values. */
 public final class SettingValues {
     public static final SettingValues NONE = new SettingValues(Map.of());
 
-    /** The seed of a run for which none is given or drawn. */
+    /** The seed to use if none is specified or generated. */
     private static final long DEFAULT_SEED = 1;
 
     private final Map<Setting<?>, Given> given;
 
-    /** @param spelling the name by which the user has given the setting, such as {@code HEDDLE_SEED} */
+    /** @param spelling the name that the user specified for the setting, such as {@code HEDDLE_SEED} */
     private record Given(String spelling, List<String> texts) {}
 
     private SettingValues(Map<Setting<?>, Given> given) {
@@ -28,9 +28,9 @@ public final class SettingValues {
     }
 
     /**
-     * Returns the setting with a name.
+     * Returns the setting with the given name.
      *
-     * @throws UsageException if it is not among the known settings; the message suggests the nearest
+     * @throws UsageException if it is not among the known settings; the message suggests the closest match
      */
     public static Setting<?> named(String name, List<Setting<?>> known) {
         List<String> names = known.stream().map(Setting::name).toList();
@@ -51,12 +51,12 @@ public final class SettingValues {
         return new SettingValues(copy);
     }
 
-    /** Returns a copy in which a setting has a value that Heddle has chosen. */
+    /** Returns a copy in which a setting has a value chosen by Heddle. */
     public SettingValues with(Setting<?> setting, Object value) {
         return with(setting, setting.name(), List.of(value.toString()));
     }
 
-    /** Like {@link #with}, for the text of a property. Commas separate values, and a blank text gives none. */
+    /** Like {@link #with}, for a property string. Commas separate values, and a blank string yields none. */
     public SettingValues withText(Setting<?> setting, String spelling, String text) {
         if (text.isBlank() && setting.type().arity() != ValueType.Arity.FLAG) {
             return this;
@@ -66,12 +66,12 @@ public final class SettingValues {
         return with(setting, spelling, setting.type().isMultiple() ? ValueType.split(texts) : texts);
     }
 
-    /** Returns a copy with a limit for the search, unless it has a time or a number of executions already. */
+    /** Returns a copy with a search limit, unless a time or execution limit is already set. */
     public SettingValues withDefaultLimit(Setting<Long> limit, Object value) {
         return has(Settings.TIME) || has(Settings.EXECUTIONS) ? this : with(limit, value);
     }
 
-    /** Returns a copy that has no values for some settings. */
+    /** Returns a copy without the given settings. */
     public SettingValues without(Setting<?>... settings) {
         Map<Setting<?>, Given> copy = new LinkedHashMap<>(given);
         List.of(settings).forEach(copy::remove);
@@ -79,8 +79,8 @@ public final class SettingValues {
     }
 
     /**
-     * Returns these settings, replaced by those of a source with higher precedence. Its time also replaces the number
-     * of executions, which would otherwise end a longer search early.
+     * Returns these settings, overridden by a higher-precedence source. A time limit in that source also clears the
+     * execution limit, which would otherwise end a longer search early.
      */
     public SettingValues overriddenBy(SettingValues other) {
         SettingValues kept = other.has(Settings.TIME) ? without(Settings.EXECUTIONS) : this;
@@ -93,7 +93,7 @@ public final class SettingValues {
         return given.containsKey(setting);
     }
 
-    /** Returns the given value, or else the default of the setting's type. */
+    /** Returns the specified value, or else the default of the setting's type. */
     public <T> Optional<T> find(Setting<T> setting) {
         return has(setting) ? Optional.of(parse(setting, given.get(setting))) : setting.type().defaultValue();
     }
@@ -125,17 +125,17 @@ public final class SettingValues {
         return find(setting).orElse(Long.MAX_VALUE);
     }
 
-    /** Returns the name by which a given setting was given. */
+    /** Returns the name that the user specified for a setting. */
     public String spelling(Setting<?> setting) {
         return given.get(setting).spelling;
     }
 
-    /** Returns the text of a given setting, as a property would have it. */
+    /** Returns a specified setting's value in property syntax. */
     public String text(Setting<?> setting) {
         return String.join(",", given.get(setting).texts);
     }
 
-    /** Returns those of some settings that are given, as arguments of a command line. */
+    /** Returns the given settings as command-line arguments, omitting any that are not set. */
     public List<String> arguments(Collection<Setting<?>> settings) {
         return settings.stream().filter(this::has).flatMap(setting -> arguments(setting).stream()).toList();
     }

@@ -35,8 +35,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The table of all settings. A row makes a setting an option of the command line, a system property, an environment
- * variable, an element of Maven's configuration, a name for {@code Fuzzer.set}, and a row of docs/settings.md.
+ * The table of all settings. Each row defines a command-line option, a system property, an environment
+ * variable, a Maven configuration element, a name for {@code Fuzzer.set}, and a row in docs/settings.md.
  */
 public final class Settings {
     private static final List<Setting<?>> ALL = new ArrayList<>();
@@ -183,7 +183,7 @@ public final class Settings {
         return setting;
     }
 
-    /** Returns all settings, in the order of the table. */
+    /** Returns all settings, in table order. */
     public static List<Setting<?>> all() {
         return List.copyOf(ALL);
     }
@@ -193,12 +193,12 @@ public final class Settings {
         return ALL.stream().filter(setting -> List.of(topics).contains(setting.topic())).toList();
     }
 
-    /** Returns the settings that one run of a kind can have. Those of the whole JVM are not among them. */
+    /** Returns the settings that apply to the given kind of run, excluding JVM-wide settings. */
     public static List<Setting<?>> ofRun(Scope kind) {
         return ALL.stream().filter(setting -> setting.appliesTo(kind) && setting.topic() != JVM).toList();
     }
 
-    /** Returns the settings of the command and the goal {@code fuzz}, which leave schedules to {@code replay}. */
+    /** Returns the settings for the {@code fuzz} command and goal, which leave schedules to {@code replay}. */
     public static List<Setting<?>> ofFuzz() {
         return ofRun(SCENARIOS).stream().filter(setting -> !setting.equals(SCHEDULE)).toList();
     }

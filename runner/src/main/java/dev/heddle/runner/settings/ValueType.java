@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The type of a setting's value, with its default.
  *
  * @param label the placeholder for a value in the help, such as {@code N}
- * @param parser parses the given texts; throws {@link IllegalArgumentException} or a usage error if one is invalid
+ * @param parser parses the given strings; throws {@link IllegalArgumentException} or a usage error if one is invalid
  * @param defaultText empty if there is no default, or if it depends on the run
  */
 public record ValueType<T>(String label, Arity arity, Function<List<String>, T> parser, Optional<String> defaultText) {
@@ -31,13 +31,13 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
     static final ValueType<Map<String, Double>> WEIGHTS =
             new ValueType<>("K=W", Arity.LIST, ValueType::weights, Optional.empty());
 
-    /** The way in which the command line takes values. A property always separates several values by commas. */
+    /** The command-line syntax for values. A property always separates multiple values with commas. */
     public enum Arity {
         /** No value. */
         FLAG,
         /** One value. */
         SINGLE,
-        /** Values that are separated by commas. */
+        /** Comma-separated values. */
         LIST,
         /** One value for each occurrence of the option. */
         REPEATED
@@ -71,12 +71,12 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
         return of(String.join("|", ids), text -> values[ids.indexOf(Nearest.checked(kind, text, ids))]);
     }
 
-    /** Returns the type of a list of names, in which commas always separate. */
+    /** Returns the type of a list of names, in which commas are always separators. */
     static ValueType<List<String>> names(String label, Arity arity) {
         return new ValueType<>(label, arity, ValueType::split, Optional.empty());
     }
 
-    /** Returns the type of a list of texts, each of which may contain commas on the command line. */
+    /** Returns the type of a list of strings, each of which may contain commas on the command line. */
     static ValueType<List<String>> texts(String label) {
         return new ValueType<>(label, Arity.REPEATED, List::copyOf, Optional.empty());
     }
@@ -95,7 +95,7 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
         return arity == Arity.LIST || arity == Arity.REPEATED;
     }
 
-    /** Returns the value of a setting that is not given. A flag is then off, and a list is empty. */
+    /** Returns the value of an unspecified setting. Flags default to off and lists to empty. */
     Optional<T> defaultValue() {
         return arity == Arity.SINGLE
                 ? defaultText.map(List::of).map(parser)
@@ -113,7 +113,7 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
         return texts.get(0);
     }
 
-    /** Parses a flag. The JVM gives a property without a value the empty string. */
+    /** Parses a flag. The JVM sets a property that has no value to the empty string. */
     private static boolean flag(List<String> texts) {
         String text = single(texts);
         if (!text.matches("true|false|")) {

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
  */
 public record SearchEvidence(Target target, List<Invariant> selected, Tally tally, Completeness completeness) {
     /**
-     * The relation of the tally to the whole search.
+     * The extent to which the tally covers the whole search.
      *
-     * @param shard true for one of several parts, which may be empty; their merge is judged again
-     * @param lost a sentence about executions that no process has reported
+     * @param shard true for one of several shards, which may be empty; the merged result is evaluated again
+     * @param lost a sentence about executions that no process reported
      */
     public record Completeness(boolean shard, Optional<String> lost) {}
 
@@ -34,7 +34,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private static final String NOTHING = "the search checked nothing: ";
 
-    /** Returns a sentence about the first requirement of a pass that the search has not met. */
+    /** Describes the first pass criterion that the search did not meet. */
     Optional<String> missing() {
         if (completeness.shard && tally.executions() == 0) {
             return Optional.empty();
@@ -106,7 +106,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     private Optional<String> nothingToCheck() {
-        // Each violation that has not ended the search was accepted.
+        // Any violation that did not end the search was accepted.
         if (extent().count(ExecutionEnd.FIND) == tally.executions()) {
             return Optional.of(NOTHING + "every execution ended at an accepted failure; fix that bug first");
         }
@@ -141,7 +141,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
             return Optional.of(
                     neverChecked(property) + "; change the scenario, run more executions, or skip this invariant");
         }
-        // Answers and actors of some class may be rare, as refusals are.
+        // Replies or actors of a given class may be rare, such as replies that reject a request.
         return when(isSeldomChecked(property) && soughtInVain(property).isEmpty(), seldomChecked(property)
                 + ", because it needs " + property.needs() + "; guard it with isUp, or keep those nodes running");
     }
@@ -162,7 +162,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         return invariant.id() + " was checked in only " + share(count(Topic.CHECKED, invariant));
     }
 
-    /** Returns a clause about actors or answers that a property has not found at some time. */
+    /** Returns a clause describing actors or replies that a property looked for at some point but did not find. */
     private Optional<String> soughtInVain(Invariant invariant) {
         return remarksOn(invariant, Topic.SOUGHT).findFirst();
     }
@@ -172,7 +172,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 .filter(remark -> remark.topic() == topic && remark.subject().equals(invariant.id())).map(Remark::text);
     }
 
-    /** Returns a clause about each property and each behavior that the search never exercised. */
+    /** Returns a clause describing each property and each behavior that the search never exercised. */
     public List<String> gaps() {
         List<String> clauses = new ArrayList<>();
         if (selected.isEmpty()) {
@@ -203,7 +203,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 .orElse(invariant.id() + " was never checked, because it needs " + invariant.needs());
     }
 
-    /** Returns the scenario's own invariants, without the situations of {@code sometimes}. */
+    /** Returns the scenario's own invariants, excluding {@code sometimes} conditions. */
     private List<Invariant> properties() {
         return selected.stream().filter(invariant -> !invariant.builtIn() && !invariant.isSituation()).toList();
     }

@@ -8,25 +8,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The decision whether a run has passed. A pass has to be earned: it is not enough that nothing has failed. Every way
- * to run Heddle gets its exit code, or the result of its build, from here.
+ * The pass or fail decision for a run. A pass has to be earned: it is not enough that nothing failed. Every entry point
+ * gets its exit code, or the result of its build, from here.
  *
  * @param exit an {@link ExitCode}
- * @param reason one sentence that says what a pass lacks, and what to do; empty for a pass, and for a failure that is
- *     reported by itself
+ * @param reason one sentence that says why the run did not pass and what to do; empty for a pass, and for a failure
+ *     that is reported separately
  */
 public record Verdict(int exit, String reason) {
     public static final Verdict PASS = new Verdict(ExitCode.OK, "");
     public static final Verdict INTERRUPTED = new Verdict(ExitCode.INTERRUPTED, "the run was interrupted");
 
-    /** Judges a search without a failure. */
+    /** Evaluates a search that found no failure. */
     public static Verdict ofSearch(SearchEvidence search) {
         return unless(search.missing());
     }
 
     /**
-     * Judges the replay of a schedule that has shown no violation, by the remarks of its execution. One node that has
-     * come up is enough, because the schedule may keep the others down, or end before they start.
+     * Evaluates a replay that showed no violation, based on its execution's remarks. It is enough that one node came
+     * up, because the schedule may keep the others down, or end before they start.
      */
     public static Verdict ofReplay(Collection<Remark> remarks) {
         boolean anyUp = !Remark.Topic.CAME_UP.textsIn(remarks).isEmpty();
@@ -38,10 +38,10 @@ public record Verdict(int exit, String reason) {
     }
 
     /**
-     * Judges a run of existing tests.
+     * Evaluates a run of existing tests.
      *
-     * @param shard true for one of several parts of a run, which may be empty; their merge is judged again
-     * @param setting the words with which the user accepts unsupported tests, such as an option
+     * @param shard true for one of several shards of a run, which may be empty; the merged result is evaluated again
+     * @param setting what the user specifies to accept unsupported tests, such as an option
      */
     public static Verdict ofTests(List<TestVerdict> tests, boolean shard, String setting) {
         long unsupported = tests.stream().filter(test -> test.outcome() == TestVerdict.Kind.REJECTED).count();

@@ -54,12 +54,12 @@ public final class H2Server {
         return ServiceCalls.registered(H2Server.class).filter(one -> address(one.url).equals(address(url))).findFirst();
     }
 
-    /** Returns true if a string is the JDBC URL of a database in the running code's scenario. */
+    /** Returns true if a string is the JDBC URL of a database in the caller's scenario. */
     public static boolean hasDatabase(String url) {
         return url != null && at(url).isPresent();
     }
 
-    /** Connects the running code to a database for which {@link #hasDatabase} is true. */
+    /** Connects the caller to a database for which {@link #hasDatabase} is true. */
     public static Connection connect(String url) throws SQLException {
         H2Server server = at(url).orElseThrow();
         Connection opened = server.open(url);
@@ -70,7 +70,7 @@ public final class H2Server {
         // Closing the connection would need a lock that a crashed thread may still hold.
         RemoteSession remote =
                 new RemoteSession(opened, () -> rows(server.admin, "SELECT ABORT_SESSION(" + id + ")"), server.calls);
-        // The session ends in the background process, because an observer could not wake the threads that wait for the
+        // The session ends in the background process, because an observer could not wake the threads waiting for the
         // session's locks.
         server.calls.onCrash(
                 () -> server.jvm.background().run(null, () -> remote.broken("the node has crashed", null)));
@@ -86,19 +86,19 @@ public final class H2Server {
         }
     }
 
-    /** Lets a statement wait before it tries again to write a key that another transaction has not committed. */
+    /** Pauses a statement before it retries writing a key that another transaction has not committed. */
     public static void awaitOtherTransaction() {
         if (SimulatedThread.currentOwner() != null && sharesDatabase()) {
             LockSupport.parkNanos(RETRY_NANOS);
         }
     }
 
-    /** Returns true if the running code's scenario has an embedded database. */
+    /** Returns true if the caller's scenario has an embedded database. */
     public static boolean sharesDatabase() {
         return ServiceCalls.registered(H2Server.class).findAny().isPresent();
     }
 
-    /** Returns the time of a clock that no fault skews. */
+    /** Returns the time from a clock that is never skewed by faults. */
     public static Instant databaseTime() {
         return Instant.ofEpochSecond(0, Carrier.current().process().jvm().background().machine().wallNanos());
     }

@@ -15,18 +15,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A proxy that makes a connection to an embedded database, or one of its statements, behave like one over a network.
- * The calling thread waits while each command and its reply are on their way, and either can be lost.
+ * A proxy that makes a connection to an embedded database, or one of its statements, behave like a remote one.
+ * The calling thread waits while each command and its reply are in transit, and either can be lost.
  */
 final class RemoteJdbc implements InvocationHandler {
 
     private final RemoteSession session;
     private final Object real;
-    /** The proxy that has created this statement, or null if this is a connection. */
+    /** The proxy that created this statement, or null if this is a connection. */
     private final Object connection;
     /** The text of a prepared statement, or an empty string. */
     private final String prepared;
-    /** The texts and integers among the parameters that were set since the last execution; only for explanations. */
+    /** The string and integer parameters that were set since the last execution; used only for explanations. */
     private final List<String> values = new ArrayList<>();
 
     private RemoteJdbc(RemoteSession session, Object real, Object connection, String prepared) {
@@ -89,7 +89,7 @@ final class RemoteJdbc implements InvocationHandler {
         return result;
     }
 
-    /** Tells explanations of a statement that has run, so that they can lead from a query to the writes before it. */
+    /** Records an executed statement, so that explanations can link a query to earlier writes. */
     private static void note(String summary, Clause shownValues) {
         StepNotes notes = StepNotes.current();
         if (notes != null) {

@@ -18,7 +18,7 @@ final class RemoteSession {
     private final Runnable abort;
     private final ServiceContext network;
     private boolean inTransaction;
-    /** The exception that has broken the connection, or null. */
+    /** The exception that broke the connection, or null. */
     private SQLException failure;
 
     RemoteSession(Connection server, Runnable abort, ServiceContext network) {
@@ -42,7 +42,7 @@ final class RemoteSession {
         return inTransaction;
     }
 
-    /** Returns the exception for a call that H2 has failed. On a broken connection, it names the original cause. */
+    /** Returns the exception for a call that failed in H2. On a broken connection, it names the original cause. */
     SQLException explained(SQLException thrown) {
         return failure == null || failure == thrown
                 ? thrown
@@ -57,7 +57,7 @@ final class RemoteSession {
         }
     }
 
-    /** Ends the session, and returns the exception that its node gets. */
+    /** Ends the session, and returns the exception that its node receives. */
     SQLException broken(String message, Throwable cause) {
         inTransaction = false;
         abort.run();

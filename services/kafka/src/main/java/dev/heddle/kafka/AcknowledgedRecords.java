@@ -22,7 +22,7 @@ final class AcknowledgedRecords {
         acknowledged.add(record);
     }
 
-    /** Adds the records of a batch, or keeps them until the end of the batch's transaction. */
+    /** Adds the records of a batch, or holds them until the batch's transaction ends. */
     void stored(RecordBatch batch, List<KafkaRecord> records) {
         var producer = new ProducerEpoch(batch.producerId(), batch.producerEpoch());
         (batch.isTransactional() ? transactions.computeIfAbsent(producer, any -> new ArrayList<>()) : acknowledged)

@@ -22,13 +22,13 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.metadata.MetadataCache;
 
-/** The brokers of one execution, and all that is known of their topics. It outlives the brokers' processes. */
+/** The brokers of one execution, and everything known about their topics. It outlives the brokers' processes. */
 public final class BrokerCluster implements KafkaBrokers {
-    /** The highest version of the key of a committed offset. Other records of its topic have higher ones. */
+    /** The highest key version for a committed offset. Other records in the same topic have higher versions. */
     private static final int OFFSET_KEY_VERSION = 1;
 
     private final Layout layout;
-    /** The last process of each broker that has completed its start, or null. */
+    /** Each broker's most recent process that finished starting, or null. */
     private final BrokerProcess[] processes;
     private final Map<String, List<PartitionLog>> logs = new HashMap<>();
     private final Map<Uuid, String> topicNames = new HashMap<>();

@@ -42,18 +42,18 @@ import org.apache.kafka.metadata.storage.Formatter;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import scala.Option;
 
-/** One process of a broker, which is also a controller. */
+/** A broker process, which is also a controller. */
 final class BrokerProcess {
     private static final String DIRECTORY = "/var/lib/kafka";
     private static final String CLUSTER_ID = "HeddleKafkaClusterId0A";
-    /** A port that no application gives its brokers. */
+    /** A port that no application assigns to its brokers. */
     private static final int CONTROLLER_PORT = 793;
-    /** The port of the brokers' own clients, if the application's port needs TLS. */
+    /** The port for the brokers' own clients, if the application's port needs TLS. */
     private static final int INTERNAL_PORT = 794;
     private static final String KEY_STORE = "/tmp/kafka.p12";
     private static final int MAX_REPLICAS = 3;
 
-    /** The settings that make a broker cheap to start and to run. They do not change what it promises to clients. */
+    /** The settings that make a broker cheap to start and to run. They do not change its guarantees to clients. */
     private static final String SMALL = """
             num.network.threads=1
             num.io.threads=2
@@ -78,12 +78,12 @@ final class BrokerProcess {
     private final BrokerServer broker;
     private KafkaProducer<byte[], byte[]> producer;
 
-    /** Starts the broker with an index in the calling process, and waits until it serves clients. */
+    /** Starts the broker with the given index in the calling process, and waits until it serves clients. */
     BrokerProcess(KafkaBrokers.Layout layout, int index) throws Exception {
         this.layout = layout;
         address =
                 name() + ":" + (layout.tlsHosts().isEmpty() ? layout.addresses().get(index).getPort() : INTERNAL_PORT);
-        // Kafka does not start in the Turkish locale, which the audit uses.
+        // Kafka does not start in the Turkish locale, which the determinism check uses.
         Locale.setDefault(Locale.US);
         KafkaConfig config = KafkaConfig.fromProps(settings(index), false);
         if (!Files.exists(Path.of(DIRECTORY, "meta.properties"))) {
@@ -95,7 +95,10 @@ final class BrokerProcess {
         server.startup();
     }
 
-    /** Prepares the disk. Kafka does not force these files, but a real disk was prepared long before any fault. */
+    /**
+     * Prepares the disk. Kafka does not fsync these files, but a real disk would have been prepared long before any
+     * fault.
+     */
     private static void format(int nodeId) throws Exception {
         new Formatter().setPrintStream(new PrintStream(OutputStream.nullOutputStream())).setNodeId(nodeId)
                 .setClusterId(CLUSTER_ID).setControllerListenerName("CONTROLLER").addDirectory(DIRECTORY)
@@ -166,7 +169,7 @@ final class BrokerProcess {
         return Map.of("bootstrap.servers", address, "metric.reporters", "", "enable.metrics.push", "false");
     }
 
-    /** Sends a record, and passes on the stored record or an exception. */
+    /** Sends a record, and passes the stored record or an exception to the callback. */
     void produce(Produce.WithHeaders command, Consumer<Object> answer) {
         if (producer == null) {
             producer = new KafkaProducer<>(clientSettings(), new ByteArraySerializer(), new ByteArraySerializer());
@@ -201,8 +204,8 @@ final class BrokerProcess {
     }
 
     /**
-     * Returns the log of a partition if this broker leads it in an epoch, and otherwise null. A new leader counts only
-     * once its high watermark has caught up. Takes no lock.
+     * Returns the log of a partition if this broker leads it in the given epoch, or null otherwise. A new leader counts
+     * only once its high watermark has caught up. Takes no lock.
      */
     UnifiedLog logIfLeader(TopicPartition name, int epoch) {
         Option<Partition> online = broker.replicaManager().onlinePartition(name);

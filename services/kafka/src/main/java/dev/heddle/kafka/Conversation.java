@@ -76,7 +76,7 @@ final class Conversation implements Wiretap {
 
     private void request(ByteBuffer frame) {
         short key = frame.getShort(0);
-        // ApiVersions is not parsed, because a client may send it in a newer format than the broker knows.
+        // ApiVersions is not parsed, because a client may send it in a newer format than the broker supports.
         if (key == ApiKeys.PRODUCE.id || key == ApiKeys.END_TXN.id
                 || notes.areWanted() && key != ApiKeys.API_VERSIONS.id) {
             RequestHeader header = RequestHeader.parse(frame);

@@ -37,7 +37,7 @@ final class PartitionLog {
         this.name = name;
     }
 
-    /** Finds the leader, and reads its log if that has changed. The result does not depend on earlier calls. */
+    /** Finds the leader, and reads its log if the log has changed. The result does not depend on earlier calls. */
     void update(List<BrokerProcess> running) {
         int epoch = 0;
         for (BrokerProcess broker : running) {
@@ -73,7 +73,7 @@ final class PartitionLog {
         }
     }
 
-    /** Groups the records of some batches by the outcome of their transactions. */
+    /** Groups the records in the given batches by the outcome of their transactions. */
     private void classify(List<RecordBatch> batches) {
         committed = new ArrayList<>();
         Map<Long, List<KafkaRecord>> byProducer = new HashMap<>();
@@ -93,7 +93,7 @@ final class PartitionLog {
                 .sorted(Comparator.comparingLong(KafkaRecord::offset)).toList();
     }
 
-    /** Returns the records of a batch that is stored from an offset on. */
+    /** Returns the records of a batch that is stored at the given offset. */
     static List<KafkaRecord> recordsOf(RecordBatch batch, TopicPartition place, long baseOffset) {
         List<KafkaRecord> records = new ArrayList<>();
         batch.forEach(record -> records.add(new KafkaRecord(place.topic(), place.partition(),
@@ -114,7 +114,7 @@ final class PartitionLog {
     }
 
     /**
-     * Returns the records in the order of their offsets. Throws if the partition has no leader.
+     * Returns the records in offset order. Throws if the partition has no leader.
      *
      * @param withOpen true to include the records of open transactions
      */

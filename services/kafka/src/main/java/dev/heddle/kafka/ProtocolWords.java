@@ -33,8 +33,8 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /**
- * The clauses of explanations for a client's requests to one broker, and for their responses. Routine traffic gets an empty
- * string.
+ * The explanation clauses that describe a client's requests to one broker, and for their responses. Routine traffic
+ * gets an empty string.
  */
 final class ProtocolWords {
     private static final int MAX_ITEMS = 4;
@@ -42,7 +42,7 @@ final class ProtocolWords {
     private final Function<Uuid, String> topicNames;
     private final Function<String, List<KafkaRecord>> acknowledged;
     private final String broker;
-    /** The last commit of each member of a group. Automatic commits repeat it. */
+    /** The last commit of each group member. Automatic commits repeat it. */
     private final Map<String, List<Clause>> lastCommits = new HashMap<>();
 
     ProtocolWords(Function<Uuid, String> topicNames,
@@ -52,12 +52,12 @@ final class ProtocolWords {
         this.broker = broker;
     }
 
-    /** Returns a partition. Newer versions of the protocol leave the topic's name empty, and give its id. */
+    /** Returns a partition. Newer protocol versions leave the topic's name empty, and give its id. */
     TopicPartition partition(String topic, Uuid id, int index) {
         return new TopicPartition(topic.isEmpty() ? topicNames.apply(id) : topic, index);
     }
 
-    /** Returns the batches of a request, which has one for each partition. */
+    /** Returns the batches in a request, one per partition. */
     Map<TopicPartition, RecordBatch> batches(ProduceRequestData request) {
         Map<TopicPartition, RecordBatch> batches = new LinkedHashMap<>();
         request.topicData().forEach(topic -> topic.partitionData().forEach(data -> batches.put(
@@ -98,7 +98,7 @@ final class ProtocolWords {
                 : clause(template, offsets);
     }
 
-    /** Returns the words for an offset, with the record before it. Returns nothing for offset 0. */
+    /** Describes an offset, with the record before it. Returns nothing for offset 0. */
     private Stream<Clause> offset(TopicPartition place, long offset) {
         Clause after = acknowledged.apply(place.topic()).stream()
                 .filter(record -> record.partition() == place.partition() && record.offset() < offset)
@@ -123,7 +123,7 @@ final class ProtocolWords {
         return errors.isEmpty() ? Clause.NONE : refusal(response.apiKey(), errors.get(0));
     }
 
-    /** Returns the words for the end of a rebalance, in either protocol of consumer groups. */
+    /** Describes the end of a rebalance, in either consumer group protocol. */
     Clause assignment(ApiMessage request, ApiMessage response) {
         if (request instanceof SyncGroupRequestData sync) {
             byte[] assignment = ((SyncGroupResponseData) response).assignment();
@@ -179,7 +179,7 @@ final class ProtocolWords {
         return clause(committed ? "has committed a transaction with %s" : "has aborted a transaction with %s", records);
     }
 
-    /** Returns a clause about some items, or an empty clause if there are none. */
+    /** Returns a clause describing the given items, or an empty clause if there are none. */
     private static Clause clause(String template, List<?> items) {
         return items.isEmpty() ? Clause.NONE : Clause.of(template, list(items));
     }

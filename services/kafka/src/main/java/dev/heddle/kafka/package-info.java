@@ -1,2 +1,2 @@
-/** The code that runs on the classpath of a broker, and knows Kafka's internals. */
+/** The code that runs on the broker's classpath and depends on Kafka's internals. */
 package dev.heddle.kafka;

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** The client's end of a real connection to a {@link LockstepProcess}. It buffers all bytes, and never waits. */
+/** The client's end of a real connection to a {@link LockstepProcess}. It buffers all bytes, and never blocks. */
 public final class ClientSocket {
-    /** Less output than this cannot fill the buffer of a socket. */
+    /** Output smaller than this cannot fill a socket buffer. */
     private static final int SMALL_BYTES = 2048;
     private static final int CHUNK_BYTES = 16 * 1024;
     private static final int MAX_REPLY_MEBIBYTES = 128;
@@ -34,7 +34,7 @@ public final class ClientSocket {
         }
     }
 
-    /** Lets the process read the end of the stream after all bytes. */
+    /** Signals end of stream to the process once it has read all bytes. */
     public void endOutput() {
         ending = true;
     }
@@ -46,7 +46,7 @@ public final class ClientSocket {
         return bytes;
     }
 
-    /** Moves bytes in both directions. Returns true if that may let a blocked process go on. */
+    /** Moves bytes in both directions. Returns true if that may unblock the process. */
     boolean transfer() throws RunawayException {
         int before = received.size();
         if (before >> 20 >= MAX_REPLY_MEBIBYTES) {
@@ -63,7 +63,7 @@ public final class ClientSocket {
                 channel.shutdownOutput();
             }
         } catch (IOException closed) {
-            // One end has closed the connection, so nobody will read the rest.
+            // One end has closed the connection, so the rest will never be read.
             unsent.clear();
         }
         return written > 0 || received.size() - before >= SMALL_BYTES;
@@ -71,7 +71,8 @@ public final class ClientSocket {
 
     /** Makes the process's writes fail, like a reset. */
     public void close() throws IOException {
-        // Closing alone can take effect later: while another worker starts a program, that child shares the socket.
+        // Closing alone may not take effect immediately: while another worker starts a program, that child shares the
+        // socket.
         try (SocketChannel closing = channel) {
             if (closing.isOpen()) {
                 closing.shutdownInput().shutdownOutput();

@@ -18,12 +18,12 @@ final class ControlChannel {
     private static final int BUFFERED_MESSAGES = 16;
     private static final long SAMPLE_MILLIS = 500;
 
-    /** The messages to a process, in the order of {@code lockstep.c}. */
+    /** The messages to a process, in the same order as in {@code lockstep.c}. */
     enum OrderKind {
         RUN, ACCEPT, REAP, SNAPSHOT, DISCARD, INTERRUPT
     }
 
-    /** The messages from a process, in the order of {@code lockstep.c}, and the end of the process. */
+    /** The messages from a process, in the same order as in {@code lockstep.c}, plus process exit. */
     enum ReportKind {
         BLOCKED, FORKED, SIGNALED, TCP_OPTION, REFUSED, COMMITTING, COMMITTED, ENDED
     }
@@ -50,7 +50,7 @@ final class ControlChannel {
         try {
             channel.write(buffer(1).putLong(kind.ordinal()).putLong(argument).putLong(0).flip());
         } catch (IOException ended) {
-            // The next report says that the process has ended.
+            // The next report will show that the process has exited.
         }
     }
 
@@ -96,7 +96,7 @@ final class ControlChannel {
         }
     }
 
-    /** Returns true if the process waits in a call that the library does not intercept. */
+    /** Returns true if the process is blocked in a call that the library does not intercept. */
     private boolean isAsleep() {
         try {
             return Files.readString(Path.of("/proc", Long.toString(realPid), "stat")).contains(") S ");

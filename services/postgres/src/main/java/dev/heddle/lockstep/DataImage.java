@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The contents of a data directory, in memory. Images share the arrays of the files that they have in common.
+ * The contents of a data directory, in memory. Images share the byte arrays of identical files.
  *
  * @param entries the bytes of each file, or {@link #DIRECTORY}, by relative path; a directory precedes its entries
  */
@@ -15,7 +15,7 @@ public record DataImage(SortedMap<Path, byte[]> entries) {
     public static final DataImage EMPTY = new DataImage(Collections.emptySortedMap());
     static final byte[] DIRECTORY = {};
 
-    /** Returns an image in which one file has another text. */
+    /** Returns an image in which one file has different contents. */
     public DataImage with(String file, String text) {
         SortedMap<Path, byte[]> changed = new TreeMap<>(entries);
         changed.put(Path.of(file), text.getBytes(StandardCharsets.UTF_8));

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One real process of a {@link ProcessTree}. It runs only within {@link #run}. Times are microseconds since 1970. */
+/** One real process in a {@link ProcessTree}. It runs only within {@link #run}. Times are microseconds since 1970. */
 public final class LockstepProcess {
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** The attempts that the library refuses, in the order of {@code lockstep.c}. */
+    /** The operations that the library blocks, in the same order as in {@code lockstep.c}. */
     private static final List<String> REFUSALS =
             List.of("starts a program", "connects to another server", "writes a file outside the data directory");
     private static final int TCP_KEEPIDLE = 4;
@@ -22,7 +22,7 @@ public final class LockstepProcess {
     private static final int TCP_USER_TIMEOUT = 18;
 
     final ControlChannel control;
-    /** The TCP options of the client's socket, by their numbers. The initial values are the defaults of Linux. */
+    /** The TCP options of the client's socket, by option number. The initial values are the Linux defaults. */
     final Map<Integer, Integer> options = new HashMap<>(Map.of(TCP_KEEPIDLE, 7200, TCP_KEEPINTVL, 75, TCP_KEEPCNT, 9));
     /** Null unless the process serves a client. */
     ClientSocket client;
@@ -43,7 +43,7 @@ public final class LockstepProcess {
         this.control = control;
     }
 
-    /** Returns the virtual process id, which is the only one that the server knows. */
+    /** Returns the virtual process id, which is the only one that the server sees. */
     public int pid() {
         return pid;
     }
@@ -56,12 +56,12 @@ public final class LockstepProcess {
         return ended;
     }
 
-    /** Returns true if the process has stopped just before a commit. It goes on in its next turn. */
+    /** Returns true if the process has stopped just before a commit. It resumes on its next turn. */
     public boolean isCommitting() {
         return committing;
     }
 
-    /** Returns the time at which the present wait ends, or {@link #NEVER}. */
+    /** Returns the time at which the current wait ends, or {@link #NEVER}. */
     public long timeoutMicros() {
         return timeoutMicros;
     }
@@ -71,19 +71,19 @@ public final class LockstepProcess {
         return Math.min(timeoutMicros, alarmMicros);
     }
 
-    /** Returns the attempt that was refused in the last turn, such as "starts a program". */
+    /** Returns the operation that was blocked in the last turn, such as "starts a program". */
     public Optional<String> refusal() {
         return Optional.ofNullable(refusal);
     }
 
-    /** Gives the simulated connection the options that the process has set on its socket. */
+    /** Applies the process's socket options to the simulated connection. */
     void configure(Connection connection) {
         connection.keepAlive(options.get(TCP_KEEPIDLE), options.get(TCP_KEEPINTVL), options.get(TCP_KEEPCNT));
         connection.userTimeout(options.getOrDefault(TCP_USER_TIMEOUT, 0));
     }
 
     /**
-     * Lets the process run until it blocks or ends. Its clock stands still meanwhile.
+     * Lets the process run until it blocks or exits. Its clock is frozen while it runs.
      *
      * @throws RunawayException if it does neither
      */

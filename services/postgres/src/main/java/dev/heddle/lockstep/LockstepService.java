@@ -30,7 +30,7 @@ public final class LockstepService {
     private final WaitingThreads awaitingEnd = new WaitingThreads();
     private boolean stopping;
 
-    /** Begins to accept clients for a server that has started. The server is killed when the host's process ends. */
+    /** Starts accepting clients for a running server. The server is killed when the host's process ends. */
     public LockstepService(ServiceProcess host, ProcessTree tree, Function<Connection, ClientProtocol> protocols) {
         this.host = host;
         this.tree = tree;
@@ -39,12 +39,12 @@ public final class LockstepService {
         reschedule();
     }
 
-    /** Returns the time of a host's wall clock, in microseconds since 1970. */
+    /** Returns a host's wall-clock time, in microseconds since 1970. */
     public static long nowMicros(ServiceProcess host) {
         return host.process().machine().wallNanos() / NANOS_PER_MICRO;
     }
 
-    /** Sends {@code SIGINT} to the server, and suspends the calling thread until the server has ended. */
+    /** Sends {@code SIGINT} to the server, and suspends the calling thread until the server has exited. */
     public void shutDown() {
         stopping = true;
         RealWorld.run(tree::interrupt);
@@ -60,12 +60,12 @@ public final class LockstepService {
         reschedule();
     }
 
-    /** Returns true until the server is asked to end. */
+    /** Returns true until the server is asked to shut down. */
     public boolean isServing() {
         return !stopping && !tree.hasEnded();
     }
 
-    /** Runs the server's own work, and gives each process that can go on a step or a timer. */
+    /** Runs the server's own work, and schedules a step or timer for each process that can continue. */
     private void reschedule() {
         RealWorld.run(() -> tree.runBackground(nowMicros(host)));
         tree.processes().forEach(this::stepsOf);
@@ -158,7 +158,10 @@ public final class LockstepService {
         }
     }
 
-    /** Rejects the execution or the running test. The server is not a part of the application, so it goes on. */
+    /**
+     * Marks the execution or running test as unsupported. The server is not part of the application, so it keeps
+     * running.
+     */
     private static void refuse(String what, String remedy) {
         SimulatedThread.current().refuse(what, remedy);
     }

@@ -12,10 +12,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.UUID;
 
 /**
- * The native library that keeps a server in lockstep. A release has builds of it; otherwise it is compiled once.
+ * The native library that keeps a server in lockstep. Releases include prebuilt binaries; otherwise it is compiled
+ * once.
  *
- * @param owner the class beside which the resources lie: the source, and builds such as {@code lockstep-amd64.so}
- * @param source the name of the C source that knows the server, which is appended to {@code lockstep.c}
+ * @param owner the class whose package contains the resources: the source, and builds such as {@code lockstep-amd64.so}
+ * @param source the name of the server-specific C source, which is appended to {@code lockstep.c}
  */
 public record PreloadedLibrary(Class<?> owner, String source) {
     /** Writes the library into a directory, and returns its file. */
@@ -53,7 +54,7 @@ public record PreloadedLibrary(Class<?> owner, String source) {
         }
     }
 
-    /** Writes a build of the library. Returns the dynamic linker's complaint about it, or an empty string. */
+    /** Writes a build of the library. Returns the dynamic linker's error for it, or an empty string. */
     private static String loadingError(Path library, byte[] build) throws IOException, InterruptedException {
         Files.setPosixFilePermissions(Files.write(library, build), PosixFilePermissions.fromString("rwxr-xr-x"));
         ProcessBuilder probe = new ProcessBuilder("true");

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The real processes of a server that forks one for each client. Only one of them runs at a time, so their output
+ * The real processes of a server that forks one process per client. Only one of them runs at a time, so their output
  * depends only on the order of their turns. Methods that throw an {@link IOException} need the {@link RealWorld}.
  */
 public final class ProcessTree implements AutoCloseable {
@@ -33,7 +33,7 @@ public final class ProcessTree implements AutoCloseable {
 
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final Selector selector = Selector.open();
-    /** The live processes by their virtual ids, the oldest first. */
+    /** The live processes by virtual id, oldest first. */
     private final Map<Integer, LockstepProcess> processes = new LinkedHashMap<>();
     private final Path clientSocket;
     private final Path log;
@@ -78,7 +78,7 @@ public final class ProcessTree implements AutoCloseable {
         return new LockstepProcess(this, (int) pid, new ControlChannel(listener.accept(), selector, realPid));
     }
 
-    /** Returns the live processes, the oldest first. */
+    /** Returns the live processes, oldest first. */
     public List<LockstepProcess> processes() {
         return List.copyOf(processes.values());
     }
@@ -92,7 +92,7 @@ public final class ProcessTree implements AutoCloseable {
         return commits;
     }
 
-    /** Returns the number of turns so far, without those of snapshots. */
+    /** Returns the number of turns so far, excluding snapshot turns. */
     public long turns() {
         return turns;
     }
@@ -118,7 +118,8 @@ public final class ProcessTree implements AutoCloseable {
     /**
      * Connects a client. Returns the process that serves it, or empty if the server accepts no more clients.
      *
-     * @param address {@link #LOCAL_CLIENT}, or an address as {@code accept} in {@code lockstep.c} describes it
+     * @param address {@link #LOCAL_CLIENT}, or an address in the format described at {@code accept} in {@code
+     *     lockstep.c}
      */
     public Optional<LockstepProcess> connect(long address, long nowMicros) throws IOException {
         ClientSocket client;
@@ -139,7 +140,7 @@ public final class ProcessTree implements AutoCloseable {
 
     /**
      * Connects a local client to a copy-on-write snapshot of the whole server. Nothing that the returned process does
-     * has an effect on the others. It ends before the next turn of another process, and before the next snapshot.
+     * affects the others. It exits before the next turn of another process, and before the next snapshot.
      */
     public LockstepProcess connectToSnapshot() throws IOException {
         discardSnapshot();
@@ -184,7 +185,7 @@ public final class ProcessTree implements AutoCloseable {
         Optional.ofNullable(processes.get(pid)).ifPresent(process -> process.runnable = true);
     }
 
-    /** Counts a commit. The library reports most of them by itself. */
+    /** Counts a commit. The library reports most commits automatically. */
     public void committed() {
         commits++;
     }
@@ -197,7 +198,7 @@ public final class ProcessTree implements AutoCloseable {
         }
     }
 
-    /** Kills all processes, and waits until they are gone. Files keep what was written to them. */
+    /** Kills all processes, and waits until they are gone. Data written to files is preserved. */
     @Override
     public void close() throws IOException {
         discardSnapshot();
@@ -209,7 +210,7 @@ public final class ProcessTree implements AutoCloseable {
         selector.close();
         program.getOutputStream().close();
         try {
-            // The root ends by itself, unless it is stuck in its turn.
+            // The root process exits on its own, unless it is stuck in its turn.
             if (!program.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
                 program.descendants().forEach(ProcessHandle::destroyForcibly);
                 program.destroyForcibly().waitFor();

@@ -22,13 +22,13 @@ public final class RealWorld {
     }
 
     /**
-     * Runs code outside of the simulation. The watchdog does not count its time, so it must have a limit of its own.
+     * Runs code outside of the simulation. The watchdog does not count its time, so the code needs its own timeout.
      *
-     * @throws HookError if the code throws a checked exception, which is no fault of the application
+     * @throws HookError if the code throws a checked exception, which is not the application's fault
      */
     public static <T> T call(RealCall<T> code) {
         return SimulatedJvm.outside(() -> Watchdog.excusing(() -> {
-            // An interrupt of the simulated thread would close real channels.
+            // Interrupting the simulated thread would close real channels.
             boolean interrupted = Thread.interrupted();
             try {
                 return code.call();
@@ -51,7 +51,7 @@ public final class RealWorld {
     }
 
     /**
-     * Runs a program to its end, and returns its output.
+     * Runs a program to completion and returns its output.
      *
      * @throws IOException with that output as its message, if the program fails
      */

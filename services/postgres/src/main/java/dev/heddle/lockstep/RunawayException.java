@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class RunawayException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** @param work what the process has done in its turn, such as "worked for 10s" */
+    /** @param work what the process did in its turn, such as "worked for 10s" */
     RunawayException(String work) {
         super("the server " + work + " without waiting");
     }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public final class ScratchSpace {
     /** The user and group {@code nobody}, under which servers run if Heddle runs as root. */
     private static final int NOBODY = 65_534;
-    /** The path of a Unix socket has at most 107 bytes, and LD_PRELOAD cannot quote a space or a colon. */
+    /** A Unix socket path is limited to 107 bytes, and LD_PRELOAD cannot quote a space or a colon. */
     private static final Pattern USABLE_PARENT = Pattern.compile("/[\\w./-]{0,55}");
     /** The removal is retried, because a server may still be writing. */
     private static final String JANITOR = """
@@ -52,7 +52,7 @@ public final class ScratchSpace {
         library = preloaded.installIn(root);
     }
 
-    /** Returns a directory that no other server uses until it is closed. It may hold the data of an earlier server. */
+    /** Returns a directory that no other server uses until it is closed. It may hold data from an earlier server. */
     public synchronized ServerDirectory borrow() throws IOException {
         return idle.isEmpty() ? new ServerDirectory(this, root.resolve(Integer.toString(++directories)))
                 : idle.remove();
@@ -62,7 +62,7 @@ public final class ScratchSpace {
         idle.add(directory);
     }
 
-    /** Makes a new file the server's own, and private. */
+    /** Makes the server the owner of a new file, and makes the file private. */
     Path handOver(Path file) throws IOException {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
         return privileged ? Files.setAttribute(file, "unix:uid", NOBODY, LinkOption.NOFOLLOW_LINKS) : file;

@@ -47,7 +47,7 @@ public final class ServerDirectory implements AutoCloseable {
         return space.command(words).directory(path.toFile());
     }
 
-    /** Makes the data directory equal to an image. Writes only the files that differ, which are usually few. */
+    /** Restores the data directory from an image. Writes only the files that differ, which are usually few. */
     public void restore(DataImage image) throws IOException {
         Map<Path, BasicFileAttributes> present = list();
         List<Path> stale = present.keySet().stream().filter(name -> !image.entries().containsKey(name)
@@ -71,7 +71,7 @@ public final class ServerDirectory implements AutoCloseable {
                 : Files.setLastModifiedTime(Files.write(file, contents, StandardOpenOption.CREATE_NEW), UNTOUCHED));
     }
 
-    /** Returns the present contents of the data directory. No server may be running. */
+    /** Returns the current contents of the data directory. No server may be running. */
     public DataImage save() throws IOException {
         SortedMap<Path, byte[]> entries = new TreeMap<>();
         for (Map.Entry<Path, BasicFileAttributes> entry : list().entrySet()) {

@@ -1,5 +1,5 @@
 /**
  * A server outside the JVM that runs in lockstep with a simulation: one of its processes at a time, in simulated time.
- * This package knows no particular server.
+ * This package is not specific to any server.
  */
 package dev.heddle.lockstep;

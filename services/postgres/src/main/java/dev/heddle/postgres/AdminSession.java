@@ -11,11 +11,11 @@ import java.util.stream.IntStream;
 
 /** Heddle's own session with a server. It is read-only by default, and does not wait for locks. */
 final class AdminSession {
-    /** The error of a query that would have to wait. The session cannot be used after it. */
+    /** The error for a query that would have to wait. The session cannot be used afterwards. */
     static final ServerError BLOCKED = new ServerError("55P03", "a transaction has locked a table against readers");
 
     private static final String PROTOCOL_3 = "\0\3\0\0";
-    /** The settings that make results independent of the user's. A snapshot cannot write temporary files. */
+    /** The settings that make results independent of the user's settings. A snapshot cannot write temporary files. */
     private static final String OPTIONS = "--client_encoding=UTF8 --DateStyle=ISO --TimeZone=UTC --bytea_output=hex"
             + " --default_transaction_read_only=on --default_transaction_isolation=read\\ committed --work_mem=1GB"
             + " --track_counts=off --max_parallel_workers_per_gather=0 --idle_session_timeout=0";
@@ -30,7 +30,7 @@ final class AdminSession {
     /** The rows of a query, or its error. */
     record QueryResult(List<List<Object>> rows, Optional<ServerError> error) {}
 
-    /** @param asReplica true to use a connection slot for replication, which the application's sessions cannot take */
+    /** @param asReplica true to use a replication connection slot, which the application's sessions cannot take */
     AdminSession(LockstepProcess backend, String database, boolean asReplica) {
         this.backend = backend;
         this.database = database;

@@ -18,19 +18,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The queries of properties and explanations.
+ * The queries run by properties and explanations.
  *
- * <p>Even a {@code SELECT} changes a server: it prunes pages, which decides where later rows are stored. So these
+ * <p>Even a {@code SELECT} changes a server: it prunes pages, which determines where later rows are stored. So these
  * queries run in a {@linkplain ProcessTree#connectToSnapshot snapshot}. Properties run after each step, so a result is
- * kept for as long as it cannot change.
+ * cached for as long as it cannot change.
  */
 public final class CommittedRows {
-    /** The SQLSTATEs of a missing table, column, function or other object, which a migration may still create. */
+    /** The SQLSTATEs for a missing table, column, function or other object, which a migration may still create. */
     private static final Pattern MISSING = Pattern.compile("42P01|42703|3F000|3D000|42883|42704|55000");
-    /** The SQLSTATEs of a locked table, and of a server that accepts no session now. */
+    /** The SQLSTATEs for a locked table, and for a server that is not accepting sessions. */
     private static final Pattern BUSY = Pattern.compile("55P03|53300|57P03");
     private static final Pattern FULL = Pattern.compile("53300");
-    /** The SQLSTATEs with which a snapshot fails to write a page, because its files are read-only. */
+    /** The SQLSTATEs reported when a snapshot fails to write a page, because its files are read-only. */
     private static final Pattern CANNOT_EVICT = Pattern.compile("XX000|53000|58030");
     /** Matches the ways to read the clock or a sequence without calling a function. */
     private static final Pattern VOLATILE_READS =
@@ -42,7 +42,7 @@ public final class CommittedRows {
                     + " AND (provolatile = 'v' OR pronamespace <> 'pg_catalog'::regnamespace"
                     + " OR proname ~ '^(now|age|pg_.*|txid_.*|.*_timestamp)$')";
 
-    /** Selects a session's statement, and the heads of its chains of waits, or in a deadlock its direct blockers. */
+    /** Selects a session's statement, and the heads of its wait chains or, in a deadlock, its direct blockers. */
     private static final String LOCK_WAIT = """
             WITH RECURSIVE ahead (pid) AS (SELECT %1$s UNION SELECT unnest(pg_blocking_pids(pid)) FROM ahead)
             SELECT query, coalesce((SELECT array_agg(pid) FROM ahead WHERE pg_blocking_pids(pid) = '{}'), blockers)
@@ -61,7 +61,7 @@ public final class CommittedRows {
     private record CachedResult(QueryResult result, long commits, long turns, long micros) {}
 
     /**
-     * A statement that waits for a lock.
+     * A statement that is waiting for a lock.
      *
      * @param holders the process ids of the sessions that it waits for, perhaps behind other waiting sessions
      */
@@ -127,7 +127,7 @@ public final class CommittedRows {
         return result.error().map(ServerError::sqlState).filter(states.asMatchPredicate()).isPresent();
     }
 
-    /** Looks at the query's plan, because a view may hide a call of {@code now()}. */
+    /** Inspects the query plan, because a view may hide a call to {@code now()}. */
     private boolean readsOnlyTables(DatabaseQuery query) {
         QueryResult plan = run(query.database, "EXPLAIN (VERBOSE, COSTS OFF) " + query.sql);
         String text = query.sql + plan.rows();
@@ -137,7 +137,7 @@ public final class CommittedRows {
                         || run(query.database, VOLATILE_FUNCTIONS.formatted(functions)).rows().isEmpty());
     }
 
-    /** Returns the wait of a session, if it waits for a lock. */
+    /** Returns a session's lock wait, if it is waiting for a lock. */
     Optional<LockWait> lockWait(String database, int pid) {
         return run(database, LOCK_WAIT.formatted(pid)).rows().stream()
                 .map(row -> new LockWait((String) row.get(0), (List<?>) row.get(1))).findFirst();

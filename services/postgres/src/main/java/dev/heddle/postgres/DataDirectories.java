@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The source of data directories for all workers. It runs {@code initdb} once, and the scripts of each setup once. */
+/** The source of data directories for all workers. It runs {@code initdb} once, and each setup's scripts once. */
 final class DataDirectories {
     private static final int MAX_IMAGES = 16;
     private static DataDirectories shared;
@@ -70,7 +70,7 @@ final class DataDirectories {
 
     private DataImage create(DatabaseSetup setup, long beginMicros) throws IOException, InterruptedException {
         try (ServerDirectory directory = space.borrow()) {
-            // The method md5 also accepts the SCRAM passwords that scripts set.
+            // The md5 method also accepts the SCRAM passwords that scripts set.
             directory.restore(empty.with("pg_hba.conf", "local all all trust\nhost all all all "
                     + (setup.owner().password().isEmpty() ? "trust" : "md5") + "\n"));
             // Background workers would run at moments that depend on the real speed of psql.

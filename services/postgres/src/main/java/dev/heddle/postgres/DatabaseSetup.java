@@ -14,17 +14,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The state in which a server begins.
+ * The initial state of a server.
  *
- * @param scripts the texts that {@code psql} runs in the new database, in this order
- * @param settings entries of {@code postgresql.conf}; those that {@linkplain #isFixed are fixed} are ignored
+ * @param scripts the scripts that {@code psql} runs in the new database, in this order
+ * @param settings {@code postgresql.conf} entries; those that {@linkplain #isFixed are fixed} are ignored
  */
 public record DatabaseSetup(String database, Credentials owner, List<String> scripts, Map<String, String> settings) {
     /**
-     * The login of a superuser.
+     * A superuser's credentials.
      *
      * @param user empty to accept any name as a superuser
-     * @param password empty to check no passwords
+     * @param password empty to skip password checks
      */
     public record Credentials(String user, String password) {
         public Credentials {
@@ -46,7 +46,7 @@ public record DatabaseSetup(String database, Credentials owner, List<String> scr
     /**
      * Returns the text of a resource, or else of a real file.
      *
-     * @throws IllegalArgumentException if there is neither
+     * @throws IllegalArgumentException if neither exists
      */
     public static String readScript(String name, ClassLoader loader) {
         return SimulatedJvm.outside(() -> {

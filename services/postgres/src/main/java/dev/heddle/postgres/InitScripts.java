@@ -97,7 +97,7 @@ final class InitScripts {
         }
     }
 
-    /** Gives each process a turn. The clock advances only if the script sleeps, so real time does not show. */
+    /** Gives each process a turn. The clock advances only if the script sleeps, so real time has no visible effect. */
     private void serve() throws IOException {
         for (LockstepProcess process : server.processes()) {
             process.run(nowMicros);

@@ -17,12 +17,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The PostgreSQL of this machine, in place of the official Docker image or of a server at a fixed address. */
+/**
+ * The PostgreSQL installed on this machine, used in place of the official Docker image or of a server at a fixed
+ * address.
+ */
 final class PostgresImage implements ContainerImage, LocalServer {
     private static final String SCRIPTS = "/docker-entrypoint-initdb.d/";
     private static final Pattern SETTING = Pattern.compile("(-c ?|--)(?<name>[\\w.-]+)=(?<value>.*)");
 
-    /** The arguments of {@code initdb} that change nothing that a client could notice. */
+    /** The {@code initdb} arguments that have no effect visible to clients. */
     private static final String HARMLESS_ARGUMENTS = "(?i)(\\s*(--data-checksums|--no-?sync|--auth\\S*"
             + "|(-E ?|--encoding[= ])'?UTF-?8'?|--(locale|lc-\\w+)[= ]'?en_US.UTF-?8'?))*\\s*";
 
@@ -70,7 +73,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
         try {
             server.boot(ServiceProcess.inContainer(container, port));
         } catch (HookError error) {
-            // A driver or a test framework would catch the error, and report it as a failure of the test.
+            // A driver or a test framework would catch the error, and report it as a test failure.
             container.jvm().failAfterStep(error.fatal());
             throw error;
         }
@@ -87,7 +90,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
                 trusts ? "" : environment.get("POSTGRES_PASSWORD"));
     }
 
-    /** Returns the settings of a command such as {@code postgres -c fsync=off -N 200}. */
+    /** Returns the settings from a command such as {@code postgres -c fsync=off -N 200}. */
     private static Map<String, String> settings(SimulatedContainer container) {
         Map<String, String> settings = new TreeMap<>();
         var words = container.spec().command().stream().filter(word -> !word.isEmpty())
@@ -105,7 +108,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
         return settings;
     }
 
-    /** Returns the scripts that the image would run, in the order of their names. The server sees no other files. */
+    /** Returns the scripts that the image would run, sorted by name. The server sees no other files. */
     private static List<String> scripts(SimulatedContainer container) {
         List<String> scripts = new ArrayList<>();
         Stream.of("postgis/postgis", "timescale/timescaledb").filter(container.image()::isFrom)

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The PostgreSQL that is installed on this machine.
+ * The PostgreSQL installation on this machine.
  *
- * @param directory the directory of {@code postgres}, {@code initdb} and {@code psql}
+ * @param directory the directory containing {@code postgres}, {@code initdb} and {@code psql}
  */
 record PostgresPrograms(Path directory, int majorVersion) {
     static final String VARIABLE = "HEDDLE_POSTGRES";

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** One PostgreSQL server in one execution. Its data survive restarts. */
+/** One PostgreSQL server in one execution. Its data survives restarts. */
 public final class PostgresServer {
     /** The name under which schedules record the version. */
     public static final String PRODUCT = "postgresql";
@@ -34,7 +34,7 @@ public final class PostgresServer {
     private final Set<String> users = new HashSet<>(Set.of(Postmaster.ADMIN));
     /** The number of sessions that each node has opened. */
     private final Map<String, Integer> sessions = new HashMap<>();
-    /** The name of each session, by the id of its process. */
+    /** The name of each session, by process id. */
     private final Map<Integer, String> clients = new HashMap<>();
     private ServerDirectory directory;
     private ServiceProcess host;
@@ -56,7 +56,7 @@ public final class PostgresServer {
     }
 
     /**
-     * Starts the server, or restarts it with the data that it has left. Takes no simulated time.
+     * Starts the server, or restarts it with its existing data. Takes no simulated time.
      *
      * @throws HookError if PostgreSQL is missing, or the setup is invalid
      */
@@ -86,7 +86,7 @@ public final class PostgresServer {
                         + " rows of two statements (not simulated)"));
     }
 
-    /** Ends all sessions as {@code pg_ctl stop} does, and suspends the calling thread until the server has ended. */
+    /** Ends all sessions as {@code pg_ctl stop} does, and suspends the calling thread until the server has exited. */
     public void shutDown() {
         service.shutDown();
     }
@@ -96,7 +96,7 @@ public final class PostgresServer {
         service.kill();
     }
 
-    /** Gives up the data directory of a server that has ended. */
+    /** Releases the data directory of a server that has exited. */
     void discardData() {
         if (directory != null) {
             RealWorld.run(directory::close);
@@ -104,7 +104,7 @@ public final class PostgresServer {
         }
     }
 
-    /** Returns the reader for properties. Ends the evaluation of the calling property if the server is down. */
+    /** Returns the reader for properties. Aborts evaluation of the calling property if the server is down. */
     public CommittedRows reader() {
         if (service == null || !service.isServing()) {
             throw new NodeDownException(List.of(host == null ? PRODUCT : host.owner().name()),

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A connection URL of JDBC, R2DBC or libpq.
+ * A JDBC, R2DBC or libpq connection URL.
  *
- * @param setup an empty database with the name and the credentials that the URL has
+ * @param setup an empty database with the name and credentials from the URL
  */
 public record PostgresUrl(String host, int port, DatabaseSetup setup) {
     private static final String DEFAULT_PORT = "5432";
@@ -18,7 +18,7 @@ public record PostgresUrl(String host, int port, DatabaseSetup setup) {
             + "(//((?<user>[^:@/]*)(:(?<password>[^@/]*))?@)?(?<host>[\\w.-]*)(:(?<port>[0-9]{1,5}))?(/|(?=\\?|$)))?"
             + "(?<database>[^/?]*)(\\?(?<query>.*))?");
 
-    /** @throws IllegalArgumentException if the URL has another form, or several hosts */
+    /** @throws IllegalArgumentException if the URL has an unsupported format or multiple hosts */
     public static PostgresUrl parse(String url) {
         Matcher parts = FORM.matcher(url);
         if (!parts.matches()) {

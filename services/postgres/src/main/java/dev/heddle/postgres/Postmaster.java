@@ -21,7 +21,9 @@ final class Postmaster {
             dynamic_shared_memory_type=mmap min_dynamic_shared_memory=8MB max_parallel_workers=0 jit=off
             data_directory=data hba_file=data/pg_hba.conf config_file=data/postgresql.conf archive_mode=off
             """);
-    /** The contents of {@code postgresql.conf}, which a user can override. These settings make a server cheap. */
+    /**
+     * The contents of {@code postgresql.conf}, which a user can override. These settings make a server cheap to run.
+     */
     static final String DEFAULTS = """
             autovacuum = off
             bgwriter_delay = 10s
@@ -48,7 +50,7 @@ final class Postmaster {
     /**
      * Starts a server, and runs it until it accepts clients.
      *
-     * @throws HookError if it ends instead, for example because of an invalid setting
+     * @throws HookError if it exits instead, for example because of an invalid setting
      */
     static ProcessTree start(ServerDirectory directory, DatabaseSetup setup, long seed, long nowMicros)
             throws IOException, InterruptedException {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 final class SqlNotes {
     private static final int MAX_ROWS = 3;
     private static final int MAX_ROW_LENGTH = 60;
-    /** Matches the statements that drivers and pools send by themselves. */
+    /** Matches the statements that drivers and pools send automatically. */
     private static final Pattern ROUTINE = Pattern.compile("(?i)\\s*((begin|start|set|show)\\b[^;]*)?[;\\s]*");
     private static final Pattern NO_ROW = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* 0");
 
@@ -35,19 +35,19 @@ final class SqlNotes {
     /** The summaries of the statements that have succeeded. */
     private final Set<String> succeeded = new HashSet<>();
     private final MessageStream stream = new MessageStream();
-    /** The first rows of the current statement, and the number of all. */
+    /** The first rows of the current statement, and the total row count. */
     private final List<String> rows = new ArrayList<>();
     private int rowCount;
-    /** The number of batches that the server has finished, and the last one that has stopped before its commit. */
+    /** The number of batches that the server has finished, and the last one that paused before its commit. */
     private int batch;
     private int committingBatch = -1;
     private SqlStatement waiting;
     private SqlStatement last;
-    /** The notes that are untrue if the batch still fails, in its commit or in a later part of the same query. */
+    /** The notes that become invalid if the batch goes on to fail, at commit or in a later part of the same query. */
     private final List<Runnable> unconfirmed = new ArrayList<>();
     private boolean inTransaction;
     private String reply;
-    /** The subject of the last write. The note on its commit has it too, so that later reads lead to that note. */
+    /** The subject of the last write. The commit's note has the same subject, so that later reads link to that note. */
     private String written = "";
 
     SqlNotes(SqlRequests requests, ServiceProcess host, String client) {
@@ -60,7 +60,7 @@ final class SqlNotes {
     /** Reads the server's output. Returns its name in schedules, or null if it completes no statement. */
     String replied(byte[] output) {
         reply = null;
-        // The refusal of encryption is a single byte without a length.
+        // The reply that declines encryption is a single byte without a length.
         stream.add(batch == 0 && output.length == 1 ? new byte[0] : output);
         for (WireMessage message = stream.next(true); message != null; message = stream.next(true)) {
             read(message);
@@ -109,7 +109,7 @@ final class SqlNotes {
         if (succeeded.add(summary)) {
             remark(Remark.Topic.SEEN, statement);
         }
-        // A query of the simple protocol may consist of several statements, so it stays open until its batch ends.
+        // A simple-protocol query may consist of several statements, so it stays open until its batch ends.
         boolean simple = statement.bind() == null;
         if (simple) {
             unconfirmed.clear();
@@ -156,7 +156,7 @@ final class SqlNotes {
         forgetRows();
     }
 
-    /** Lets a pass name the statements that have never succeeded. */
+    /** Records a remark so that a passing search can list the statements that never succeeded. */
     private void remark(Remark.Topic topic, SqlStatement statement) {
         host.port().remark(new Remark(topic, "'" + statement.parsed().summary + "', which PostgreSQL always rejected"));
     }
@@ -166,7 +166,7 @@ final class SqlNotes {
         rowCount = 0;
     }
 
-    /** Called when the statements of a batch have run, and only their automatic commit is left. */
+    /** Called when the statements of a batch have run, and only their autocommit remains. */
     void committing() {
         if (notes.areWanted() && committingBatch != batch) {
             requests.open.stream().filter(statement -> statement.batch() == batch)

@@ -21,9 +21,9 @@ final class SqlRequests implements Wiretap {
     private static final String LOGIN = "login";
     private static final Pattern COMMIT_PREPARED = Pattern.compile("(?i)commit\\s+prepared");
 
-    /** The statements that the server has not completed, the oldest first. */
+    /** The statements that the server has not completed, oldest first. */
     final Deque<SqlStatement> open = new ArrayDeque<>();
-    /** The statements whose descriptions the client has asked for and not got. */
+    /** The statements whose descriptions the client has requested but not received. */
     final Deque<SqlStatement> undescribed = new ArrayDeque<>();
     /** The statements that the server has not parsed. */
     final Deque<SqlStatement> unparsed = new ArrayDeque<>();
@@ -46,7 +46,7 @@ final class SqlRequests implements Wiretap {
         return user;
     }
 
-    /** Returns true during the second phase of a two-phase commit, which PostgreSQL reports to no callback. */
+    /** Returns true during the second phase of a two-phase commit, which PostgreSQL does not report to any callback. */
     boolean commitsPrepared() {
         return open.stream().map(SqlStatement::parsed)
                 .anyMatch(parsed -> parsed.summary.startsWith("commit") && COMMIT_PREPARED.matcher(parsed.sql).find());
@@ -88,7 +88,7 @@ final class SqlRequests implements Wiretap {
         }
     }
 
-    /** Reads a login. The other messages without a type ask for encryption, or cancel a statement. */
+    /** Reads a login. The other untyped messages request encryption or cancel a statement. */
     private void startUp(WireMessage message) {
         if (message.body().getInt() >> Short.SIZE == PROTOCOL_MAJOR) {
             for (String key = message.string(); !key.isEmpty(); key = message.string()) {
@@ -125,7 +125,7 @@ final class SqlRequests implements Wiretap {
         request = TaskKind.SQL.label(statement.parsed().summary);
     }
 
-    /** Forgets the requests of a batch that the server has finished. It skips them after an error. */
+    /** Discards the requests of a batch that the server has finished. The server skips them after an error. */
     void finish(int finished) {
         Stream.of(open, undescribed, unparsed).forEach(queue -> queue.removeIf(one -> one.batch() <= finished));
     }

@@ -12,16 +12,16 @@ import java.util.stream.IntStream;
 /**
  * A statement that a client has asked the server to run.
  *
- * @param bind the rest of the Bind message, which has the parameters and the formats; null in the simple protocol
+ * @param bind the rest of the Bind message, which contains the parameters and the formats; null in the simple protocol
  * @param batch the number of earlier requests that the server answers with ReadyForQuery
- * @param site the line of the application that has sent the statement, if explanations are wanted
+ * @param site the application source line that sent the statement, if explanations are enabled
  */
 record SqlStatement(ParsedSql parsed, ByteBuffer bind, int batch, Note.Site site) {
     private static final Pattern PARAMETER = Pattern.compile("\\$([1-9][0-9]{0,4})");
     /** Matches a long list of column names, which would push the values out of an explanation. */
     private static final Pattern COLUMNS = Pattern.compile("[A-Za-z_][\\w.]*+(, ?[A-Za-z_][\\w.]*+){4,}+");
 
-    /** The text of a statement, with the type OIDs that the client or the server has named for it. */
+    /** The text of a statement, with the type OIDs that the client or the server specified for it. */
     static final class ParsedSql {
         final String sql;
         /** The verb and the first table. */
@@ -35,7 +35,7 @@ record SqlStatement(ParsedSql parsed, ByteBuffer bind, int batch, Note.Site site
         }
     }
 
-    /** Returns the statement with its values, in quotes and in one line. */
+    /** Returns the statement with its values, quoted and on one line. */
     String quoted() {
         List<String> values = bind == null ? List.of() : parameters();
         String sql = COLUMNS.matcher(parsed.sql.replace("\"", "").strip().replaceAll("\\s+", " ")).replaceAll("…");
@@ -50,7 +50,7 @@ record SqlStatement(ParsedSql parsed, ByteBuffer bind, int batch, Note.Site site
         return literals(parsed.parameterTypes, message.list(message.body()::getShort), message.values());
     }
 
-    /** Returns the values of a row that this statement has returned. */
+    /** Returns the values of a row that this statement returned. */
     List<String> columns(WireMessage row) {
         List<Short> formats = List.of();
         if (bind != null) {

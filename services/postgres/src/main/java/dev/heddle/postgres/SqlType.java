@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The types of PostgreSQL that have a counterpart in Java, with their OIDs from {@code pg_type}. */
+/** The PostgreSQL types that have a Java counterpart, with their OIDs from {@code pg_type}. */
 enum SqlType {
     BOOL(16, 1000, "t"::equals, bytes -> bytes.get() != 0),
     BYTEA(17, 1001, text -> HexFormat.of().parseHex(text, 2, text.length()), SqlType::opaque),
@@ -129,7 +129,7 @@ enum SqlType {
         return LocalDate.of(2000, 1, 1).atStartOfDay().plus(micros, ChronoUnit.MICROS);
     }
 
-    /** Decodes a number of groups, the exponent of the first, a sign, a scale, and groups of four decimal digits. */
+    /** Decodes a group count, the first group's exponent, a sign, a scale, and groups of four decimal digits. */
     private static String numeric(ByteBuffer bytes) {
         int groups = bytes.getShort();
         int exponent = bytes.getShort();

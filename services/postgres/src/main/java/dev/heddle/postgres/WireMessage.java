@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * A message of PostgreSQL's frontend/backend protocol, version 3. The methods that read a field advance the body.
+ * A message in PostgreSQL's frontend/backend protocol, version 3. The methods that read a field advance the body.
  *
- * @param type the first byte, or {@link #STARTUP} for the first messages of a client, which have none
+ * @param type the first byte, or {@link #STARTUP} for the client's initial messages, which have no type byte
  */
 record WireMessage(char type, ByteBuffer body) {
     static final char STARTUP = 0;
@@ -55,7 +55,7 @@ record WireMessage(char type, ByteBuffer body) {
                 .array();
     }
 
-    /** Reads a string that ends with a zero byte. */
+    /** Reads a null-terminated string. */
     String string() {
         int start = body.position();
         int length = 0;
@@ -65,12 +65,12 @@ record WireMessage(char type, ByteBuffer body) {
         return new String(body.array(), body.arrayOffset() + start, length, StandardCharsets.UTF_8);
     }
 
-    /** Reads a count, and as many items. */
+    /** Reads a count, followed by that many items. */
     <T> List<T> list(Supplier<T> item) {
         return IntStream.range(0, Short.toUnsignedInt(body.getShort())).mapToObj(i -> item.get()).toList();
     }
 
-    /** Reads the values of a row or of parameters, with null for SQL's null. */
+    /** Reads the values of a row or of parameters, with null for SQL NULL. */
     List<byte[]> values() {
         return list(() -> {
             int length = body.getInt();

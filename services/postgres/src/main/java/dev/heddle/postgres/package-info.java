@@ -1,2 +1,5 @@
-/** A real PostgreSQL in lockstep: its installation, its data, its wire protocol, and the queries of properties. */
+/**
+ * A real PostgreSQL server in lockstep: its installation, its data, its wire protocol, and the queries that properties
+ * run.
+ */
 package dev.heddle.postgres;

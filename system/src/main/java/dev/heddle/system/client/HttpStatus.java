@@ -6,14 +6,14 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The status of an HTTP response, whichever library has made the object. */
+/** The status of an HTTP response, regardless of which library created the object. */
 final class HttpStatus {
-    /** The getters of Vert.x, OkHttp, Apache HttpClient 5, and JAX-RS or Jetty. */
+    /** The getters used by Vert.x, OkHttp, Apache HttpClient 5, and JAX-RS or Jetty. */
     private static final List<String> GETTERS = List.of("statusCode", "code", "getCode", "getStatus");
 
     private HttpStatus() {}
 
-    /** Returns the status, or 0 if the object is null or no known kind of response. */
+    /** Returns the status, or 0 if the object is null or not a known response type. */
     static int of(Object response) {
         if (response instanceof HttpReply answer) {
             return answer.status();
@@ -28,7 +28,7 @@ final class HttpStatus {
                 .findFirst().map(getter -> read(getter, response)).orElse(0);
     }
 
-    /** The code of an application's own class may have another meaning. */
+    /** In an application's own class, a code may mean something else. */
     private static boolean isOfHttpLibrary(Class<?> type) {
         return type.getName()
                 .matches("(okhttp3|io\\.vertx|org\\.(apache|eclipse|glassfish|jboss))\\..*Response.*");

@@ -28,21 +28,21 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
-/** One session of a client. */
+/** A client session. */
 final class RunningSession implements Session {
     final Node machine;
     private final Sessions all;
     private final SessionPlan plan;
     private final int number;
-    /** The generator of the running step, or of the code outside of steps. */
+    /** The random generator for the running step, or for code outside of steps. */
     private Rng rng;
     private long seed;
-    /** The number of loops that the same code has begun. */
+    /** The number of loops that the same code has started. */
     private int loops;
     private final long connectsBefore;
     private final long contactsBefore;
     private Reply last;
-    /** The requests whose latest answer has an HTTP status from 500 on, with that answer. */
+    /** The requests whose latest response has an HTTP status of 500 or above, with that response. */
     private final Map<String, Reply> serverErrors = new LinkedHashMap<>();
 
     /** A call that may throw one kind of checked exception. */
@@ -61,7 +61,7 @@ final class RunningSession implements Session {
         contactsBefore = machine.host().peerContacts();
     }
 
-    /** Returns the result as {@link SessionEnd#result} defines it. */
+    /** Returns the result as defined by {@link SessionEnd#result}. */
     Reply result() {
         if (last == null && machine.host().connects() > connectsBefore && !hasReachedPeer()) {
             ConnectException refusal = new ConnectException("no server has accepted a connection");
@@ -165,7 +165,7 @@ final class RunningSession implements Session {
         });
     }
 
-    /** Runs the query of a read-back, which other properties do not see. */
+    /** Runs a read-back query, which other properties do not see. */
     void query(Callable<?> code) throws Exception {
         run(code::call, result -> last = result);
     }

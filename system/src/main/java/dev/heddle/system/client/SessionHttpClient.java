@@ -23,14 +23,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** The built-in HTTP client. The JDK's clients are no substitute, because they repeat requests without saying so. */
+/** The built-in HTTP client. The JDK's clients are no substitute, because they silently retry requests. */
 final class SessionHttpClient implements HttpSession {
     private static final int BUFFER_BYTES = 8_192;
 
     private final RunningSession session;
     private final RunningSession.Call<URI, IOException> servers;
     private final Map<String, String> headers = HttpMessage.newHeaders();
-    /** All nodes get the same cookies, because they stand behind one address. */
+    /** All nodes get the same cookies, because they are behind one address. */
     private final Map<String, String> cookies = new TreeMap<>();
     private int timeoutMillis = 30_000;
 
@@ -124,7 +124,7 @@ final class SessionHttpClient implements HttpSession {
         }
     }
 
-    /** The trust of a client that can reach only simulated servers. */
+    /** The trust manager for a client that can reach only simulated servers. */
     private static final class AnyCertificate implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -33,14 +33,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The sessions of all clients in one execution. Each runs on a thread of its client's machine. */
+/** The sessions of all clients in one execution. Each runs on a thread on its client's machine. */
 public final class Sessions {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     final ClientCommands commands;
     final EntryPoints application;
     final Port port;
-    /** The ports that were open when some session began. */
+    /** The ports that were open at the start of any session. */
     private final Set<InetSocketAddress> everOpen = new HashSet<>();
     private int started;
 
@@ -51,7 +51,9 @@ public final class Sessions {
         commands.calls().clear();
     }
 
-    /** Starts the session or the query that a command asks for, in the calling process, and answers at its end. */
+    /**
+     * Starts the session or the query that a command asks for, in the calling process, and replies when it finishes.
+     */
     public void start(Message command, Session.Code client) {
         SimulatedProcess machine = SimulatedProcess.current();
         if (application.areStarting()) {
@@ -83,7 +85,7 @@ public final class Sessions {
         }, "session-" + session.number()).start();
     }
 
-    /** Records what a pass needs of a client, at the end of an execution. */
+    /** Records a client's pass criteria, at the end of an execution. */
     public void require(SimulatedProcess client) {
         String name = client.node().name();
         port.remark(new Remark(Remark.Topic.REQUIRED, name, "no session of the client " + name + " reached a server and"
@@ -126,7 +128,9 @@ public final class Sessions {
         }
     }
 
-    /** Returns the violation that an exception stands for, or null if a fault or a late port can explain it. */
+    /**
+     * Returns the violation that an exception represents, or null if a fault or a port that opened late can explain it.
+     */
     private Violation judge(Throwable thrown, RunningSession session) {
         TestFailure failure = describe(thrown, SimulatedProcess.current());
         port.log().notes().addLazily(() -> new Note(Note.Kind.LOSS,

@@ -1,2 +1,2 @@
-/** Clients that are code: their sessions, and the built-in HTTP client. */
+/** Clients written as code: their sessions, and the built-in HTTP client. */
 package dev.heddle.system.client;

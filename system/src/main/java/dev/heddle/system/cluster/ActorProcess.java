@@ -3,13 +3,13 @@ package dev.heddle.system.cluster;
 import dev.heddle.harness.delivery.Node;
 import java.util.List;
 
-/** A running process with an actor library, as the other processes and discovery see it. */
+/** A running process with an actor library, as seen by other processes and by discovery. */
 public interface ActorProcess {
     Node node();
 
     ProcessWire wire();
 
-    /** Returns true while the start-up code runs and has not created an actor system. */
+    /** Returns true while the start-up code is running and has not yet created an actor system. */
     boolean awaitsSystem();
 
     /** Returns the address of the actor system that belongs to a cluster, or null if there is none. */

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The addresses, the database and the discovery that the actor systems of all processes share in one execution. */
+/**
+ * The addresses, the database and the discovery service that the actor systems of all processes share in one execution.
+ */
 public final class ClusterEnvironment {
     private final Definition scenario;
     private final Database database = new Database();
@@ -43,7 +45,7 @@ public final class ClusterEnvironment {
         return database;
     }
 
-    /** Returns the entries of a node's store of durable distributed data. They survive crashes. */
+    /** Returns the entries in a node's durable distributed data store. They survive crashes. */
     public Map<String, StoredObject> durableData(Node node, String store) {
         return durableData.computeIfAbsent(node.name() + " " + store, name -> new TreeMap<>());
     }
@@ -52,7 +54,7 @@ public final class ClusterEnvironment {
         return addresses;
     }
 
-    /** Returns the wire of a node's running process, or null. */
+    /** Returns the network endpoint of a node's running process, or null. */
     public ProcessWire wire(Node node) {
         return processes[node.index()] == null ? null : processes[node.index()].wire();
     }

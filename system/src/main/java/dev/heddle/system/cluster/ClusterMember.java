@@ -1,17 +1,17 @@
 package dev.heddle.system.cluster;
 
-/** A member, with a status of the cluster library such as {@code Up}. */
+/** A cluster member, with a status from the cluster library, such as {@code Up}. */
 public record ClusterMember(String node, String status, boolean reachable) {
     ClusterMember withOtherReachability() {
         return new ClusterMember(node, status, !reachable);
     }
 
-    /** Returns the node in a result of {@link #toString}. */
+    /** Extracts the node name from the output of {@link #toString}. */
     static String nodeIn(String value) {
         return value.substring(0, value.indexOf(' '));
     }
 
-    /** Returns the value in a node's fields, such as {@code n2 Up unreachable}. */
+    /** Returns the value shown in a node's fields, such as {@code n2 Up unreachable}. */
     @Override
     public String toString() {
         return node + " " + status + (reachable ? "" : " unreachable");

@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The view of a process: the cluster members that it knows, and the actors that it runs. */
+/** A process's view: the cluster members that it knows about and the actors that it runs. */
 public final class ClusterView implements ProcessView {
     /** The names of the fields. */
     static final String MEMBERS = "members";
@@ -68,7 +68,7 @@ public final class ClusterView implements ProcessView {
         return runs;
     }
 
-    /** Returns the running entities of cluster sharding, each as its type and id. */
+    /** Returns the running cluster sharding entities, each as its type and id. */
     public List<String> entities() {
         return runs.stream().filter(actor -> actor.kind() == UniqueActor.Kind.ENTITY).map(UniqueActor::name).toList();
     }
@@ -104,7 +104,7 @@ public final class ClusterView implements ProcessView {
         return data;
     }
 
-    /** Returns the loader of the process's actor library. Objects of different loaders are never equal. */
+    /** Returns the loader of the process's actor library. Objects from different loaders are never equal. */
     public ClassLoader loader() {
         return members.getClass().getClassLoader();
     }

@@ -29,7 +29,7 @@ final class Discovery {
 
     /**
      * Joins a node to the cluster through the members that it can reach. If there are no members, the first node forms
-     * a new cluster, provided that it reaches all other nodes.
+     * a new cluster, provided that it can reach all other nodes.
      */
     void discover(ActorProcess node) {
         discover(node, DISCOVERY_SECONDS);

@@ -4,7 +4,7 @@ import dev.heddle.harness.log.Clause;
 import java.util.List;
 
 /**
- * A decision of the split-brain resolver to remove members.
+ * A decision by the split-brain resolver to remove members.
  *
  * @param decision Akka's name for the reason, such as {@code DownUnreachable}
  * @param removed the names of the removed nodes

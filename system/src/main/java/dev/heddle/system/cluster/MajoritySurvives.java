@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The invariant that the split-brain resolver never removes a node of a healthy majority, as {@code keep-majority}
+ * The invariant that the split-brain resolver never removes a node from a healthy majority, as {@code keep-majority}
  * promises.
  *
  * <p>A majority is healthy if none of its nodes has failed or been slow, all links between them have always worked, and
- * each other node was always reached by all of them or by none. The resolver may remove nodes that only some others
- * reach. It may also remove all nodes because the cluster is unstable ({@code down-all-when-unstable}).
+ * every other node was always reachable from all of them or from none. The resolver may remove nodes that only some
+ * others can reach. It may also remove all nodes because the cluster is unstable ({@code down-all-when-unstable}).
  */
 public record MajoritySurvives(String id, Definition scenario) implements Invariant {
     /** The resolver's decision to remove all nodes of an unstable cluster. */
@@ -34,7 +34,10 @@ public record MajoritySurvives(String id, Definition scenario) implements Invari
 
     private final class MajorityMonitor implements Monitor {
         private NodeHistory[] nodes = {};
-        /** True for two nodes that were ever cut off from each other, or differed in reaching a third node. */
+        /**
+         * True for two nodes that were ever cut off from each other, or differed in whether they could reach a third
+         * node.
+         */
         private boolean[][] apart;
 
         @Override

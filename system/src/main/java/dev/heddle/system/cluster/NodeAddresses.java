@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * The addresses of the actor systems in one execution.
  *
- * <p>A system keeps the address that it configures. It gets another address if it configures no host, or if another
+ * <p>A system keeps the address that it configures. It gets a different address if it configures no host, or if another
  * node has the same address, as happens if all nodes read the same file. It then takes the address of a seed node or,
  * if no seed is left for it, uses the name of its node as its host. The members of a cluster of identical nodes always
  * get their addresses in this way.
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class NodeAddresses {
 
     private static final int PORT = 2551;
-    /** The longest wait for another node to claim a seed's address, and the interval between the checks. */
+    /** The maximum time to wait for another node to claim a seed's address, and the polling interval. */
     private static final long PATIENCE_MILLIS = 2_000;
     private static final long POLL_MILLIS = 250;
 
@@ -30,7 +30,7 @@ public final class NodeAddresses {
     private final boolean identical;
     private final TcpNetwork tcp;
     private final Map<SystemAddress, Node> owners = new LinkedHashMap<>();
-    /** The address that each node's first clustered system has configured. Only that system can become a seed. */
+    /** The address that each node's first clustered system configured. Only that system can become a seed. */
     private final Map<Node, SystemAddress> firstConfigured = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
     private final Map<SystemAddress, List<Runnable>> awaited = new HashMap<>();
@@ -69,7 +69,7 @@ public final class NodeAddresses {
         return address;
     }
 
-    /** Returns the address at which an actor system listens. Fills in the host and the port if they are left open. */
+    /** Returns the address at which an actor system listens. Fills in the host and the port if they are unspecified. */
     public SystemAddress bind(Node node, SystemAddress configured) {
         String host = configured.host().isEmpty() ? "127.0.0.1" : configured.host();
         SystemAddress address =
@@ -105,7 +105,7 @@ public final class NodeAddresses {
         }
     }
 
-    /** Runs code when a node first takes an address. */
+    /** Runs code when a node first claims an address. */
     public void whenClaimed(SystemAddress address, Runnable code) {
         awaited.computeIfAbsent(address, unknown -> new ArrayList<>()).add(code);
     }

@@ -4,19 +4,19 @@ import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import java.util.function.Consumer;
 
-/** The end of the network in one process, as the senders of messages see it. */
+/** A process's network endpoint, as seen by message senders. */
 public interface ProcessWire {
     /** Returns the latest actor system at an address, or null. */
     RemoteSystem systemAt(SystemAddress address);
 
-    /** Called when another node sends a message that takes an inbound lane. */
+    /** Called when another node sends a message that uses an inbound lane. */
     void expect(Message sent);
 
     /**
-     * Takes an arriving message.
+     * Receives an incoming message.
      *
-     * @param arrives called with the receiving system, once that system listens
-     * @param lane the recipient, or null if the message takes no lane
+     * @param arrives called with the receiving system, once that system is listening
+     * @param lane the recipient, or null if the message uses no lane
      */
     void receive(SystemAddress to, Consumer<RemoteSystem> arrives, Endpoint lane, Message arrived);
 }

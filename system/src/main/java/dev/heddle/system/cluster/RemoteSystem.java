@@ -2,7 +2,7 @@ package dev.heddle.system.cluster;
 
 import dev.heddle.system.journal.StoredObject;
 
-/** The transport of an actor system, as the transports of other systems see it. */
+/** An actor system's transport, as seen by other systems' transports. */
 public interface RemoteSystem {
     /**
      * A message on the wire.
@@ -14,7 +14,7 @@ public interface RemoteSystem {
 
     SystemAddress address();
 
-    /** Returns the number that tells this incarnation from others at its address. */
+    /** Returns the number that distinguishes this incarnation from others at the same address. */
     long uid();
 
     /** Returns true once the transport has been shut down. */
@@ -22,12 +22,12 @@ public interface RemoteSystem {
 
     void receive(RemoteSystem from, WireMessage message);
 
-    /** Called when another system has accepted a message of this one. */
+    /** Called when another system has accepted a message from this one. */
     void acceptedBy(RemoteSystem other);
 
-    /** Called with the notice that another system has quarantined this one. */
+    /** Called on notification that another system has quarantined this one. */
     void quarantinedBy(RemoteSystem other);
 
-    /** Called with the notice that another system is terminating. */
+    /** Called on notification that another system is terminating. */
     void ended(RemoteSystem other);
 }

@@ -8,7 +8,7 @@ import dev.heddle.system.definition.Definition;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The property that every node is up and reaches all members after the faults have ended. */
+/** The property that every node is up and can reach all members after the faults have ended. */
 public final class Reunited {
     private Reunited() {}
 

@@ -10,7 +10,7 @@ public record SystemAddress(String protocol, String system, String host, int por
         return new SystemAddress(protocol, system, host, other);
     }
 
-    /** Returns the address as the actor library writes it. */
+    /** Returns the address in the actor library's format. */
     @Override
     public String toString() {
         return protocol + "://" + system + "@" + host + ":" + port;

@@ -3,7 +3,7 @@ package dev.heddle.system.cluster;
 import java.util.Locale;
 
 /**
- * An actor of which a cluster should run only one instance.
+ * An actor that should have only one running instance in a cluster.
  *
  * @param name a singleton's name, or an entity's type and id
  */
@@ -14,7 +14,7 @@ public record UniqueActor(Kind kind, String name) {
         ENTITY
     }
 
-    /** Returns the value in a node's fields, such as {@code singleton job}. */
+    /** Returns the value shown in a node's fields, such as {@code singleton job}. */
     @Override
     public String toString() {
         return kind.name().toLowerCase(Locale.ROOT) + " " + name;

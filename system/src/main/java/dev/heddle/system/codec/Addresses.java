@@ -4,9 +4,9 @@ import dev.heddle.api.Client;
 import java.util.List;
 
 /**
- * The references of an actor library, as far as commands need them.
+ * The information that commands need about an actor library's references.
  *
- * @param types the types of references to actors
+ * @param types the actor reference types
  * @param nobody the client in commands that are created only to be written as text
  */
 public record Addresses(List<Class<?>> types, Client nobody) {
@@ -24,7 +24,7 @@ public record Addresses(List<Class<?>> types, Client nobody) {
         return types.stream().filter(type -> type.isInstance(object)).findFirst().orElse(null);
     }
 
-    /** Returns the type of reference that fits a declared class, or null if none does. */
+    /** Returns the reference type that matches a declared class, or null if none does. */
     Class<?> typeFor(Class<?> declared) {
         return types.stream().filter(declared::isAssignableFrom).findFirst().orElse(null);
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The names of classes in commands. A simple name is used if it resolves to the right class. */
 final class ClassNames {
-    /** The maximum number of cached names. Strings can look like class names, so their number has no limit. */
+    /** The maximum number of cached names. Strings can look like class names, so their number is unbounded. */
     private static final int MAX_CACHED = 10_000;
 
     private final Map<String, Class<?>> known = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ final class ClassNames {
 
     private void add(Class<?> type) {
         if (type.isAnonymousClass()) {
-            return; // The body of an enum's constant.
+            return; // The body of an enum constant.
         }
         known.putIfAbsent(simpleName(type), type);
         String name = type.getName();
@@ -58,12 +58,12 @@ final class ClassNames {
         return values.contains(type) || Values.NAMED.contains(type);
     }
 
-    /** Returns the end of a message about an unknown class. */
+    /** Returns the suffix of the error message for an unknown class. */
     String hint() {
         return commands.isEmpty() ? "" : " (known commands: " + String.join(", ", commands) + ")";
     }
 
-    /** Returns the name of a class in commands. */
+    /** Returns the name used for a class in commands. */
     String of(Class<?> type) {
         return names.computeIfAbsent(type, key -> {
             String simple = simpleName(type);
@@ -89,7 +89,7 @@ final class ClassNames {
         return cached.orElse(null);
     }
 
-    /** Returns true if a name looks like that of a class: {@code Place}, but not {@code place}. */
+    /** Returns true if a name looks like a class name: {@code Place}, but not {@code place}. */
     static boolean isClassName(String name) {
         int start = Math.max(name.lastIndexOf('.'), name.lastIndexOf('$', name.length() - 2)) + 1;
         return start < name.length() && Character.isUpperCase(name.charAt(start));
@@ -108,7 +108,7 @@ final class ClassNames {
         return null;
     }
 
-    /** Returns true for the class without constructors that Scala may generate beside an object. */
+    /** Returns true for the constructorless mirror class that Scala may generate alongside an object. */
     private static boolean isMirror(Class<?> type) {
         try {
             return !type.isInterface() && type.getDeclaredConstructors().length == 0;
@@ -122,7 +122,7 @@ final class ClassNames {
         try {
             return Class.forName(name, false, loader);
         } catch (ClassNotFoundException | LinkageError absent) {
-            return null; // A LinkageError: a file system that ignores case found another class.
+            return null; // A LinkageError: a case-insensitive file system found a different class.
         }
     }
 
@@ -142,8 +142,8 @@ final class ClassNames {
     }
 
     /**
-     * Returns the name of the static field of its own class that holds an object, or null. Returns null too if the
-     * class has a method {@code equals}, so that a copy is as good as the object.
+     * Returns the name of the static field that holds an object in its own class, or null. Also returns null if the
+     * class defines {@code equals}, because a copy is then equivalent.
      */
     static String nameOfConstant(Object value) {
         Class<?> type = value.getClass();
@@ -153,7 +153,7 @@ final class ClassNames {
                 .filter(name -> byIdentity && constant(type, name) == value).findFirst().orElse(null);
     }
 
-    /** Returns the simple name, without the {@code $} of Scala's objects. */
+    /** Returns the simple name, without the {@code $} suffix of Scala objects. */
     static String simpleName(Class<?> type) {
         String name = type.getSimpleName();
         return name.length() > 1 && name.endsWith("$") ? name.substring(0, name.length() - 1) : name;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Creates the objects that a string describes. */
+/** A reader that creates objects from their text form. */
 final class CommandReader {
     private final ClassNames names;
     private final Addresses addresses;
@@ -95,7 +95,7 @@ final class CommandReader {
         return checked(text, type, declared);
     }
 
-    /** Returns a class that the text has chosen. No code of the class has run yet, not even its initializer. */
+    /** Returns a class named in the text. None of the class's code has run yet, not even its initializer. */
     private Class<?> checked(Expression text, Class<?> type, Class<?> declared) {
         if (names.isValue(type) || addresses.typeFor(type) == type || Types.names(declared, type)) {
             return type;

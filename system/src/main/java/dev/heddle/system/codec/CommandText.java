@@ -6,15 +6,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The text of commands in schedules. Commands are objects of the application: records, case classes, enums, strings,
- * numbers, or plain classes with fields. Each has one line of text, which is the same in every JVM.
+ * The text of commands in schedules. Commands are application objects: records, case classes, enums, strings,
+ * numbers, or plain classes with fields. Each is written as one line of text, which is the same in every JVM.
  *
- * <p>A string is written as it is, {@code buy}, unless it would be read as something else. Other objects look like
- * messages in schedules, with their strings in quotes: {@code Place[item=2, note="x"]}, {@code Place(2,"x")}, {@code
- * Place{item=2}}. All three forms are read for any class, with or without the names of the fields. References to actors
- * are written {@code client}.
+ * <p>A string is written verbatim, as in {@code buy}, unless it would be read as something else. Other objects look
+ * like messages in schedules, with their strings in quotes: {@code Place[item=2, note="x"]}, {@code Place(2,"x")},
+ * {@code Place{item=2}}. All three forms are accepted for any class, with or without field names. Actor references are
+ * written as {@code client}.
  *
- * <p>Sets and maps without an order are written sorted. Always send the result of {@link #read}, not the original
+ * <p>Unordered sets and maps are written in sorted order. Always send the result of {@link #read}, not the original
  * object, so that a replay sends an identical command.
  */
 public final class CommandText {
@@ -40,8 +40,8 @@ public final class CommandText {
      * Returns a copy that checks the classes of the commands that it reads and writes. Without a check, a string can
      * create an object of any class, so it must not come from a schedule.
      *
-     * @param classCheck gets each class that is neither a plain value nor fixed by the declaration of a field, and
-     *     refuses it with an {@link IllegalArgumentException}
+     * @param classCheck receives each class that is neither a plain value nor fixed by a field declaration, and may
+     *     reject it with an {@link IllegalArgumentException}
      */
     public CommandText checking(Consumer<Class<?>> classCheck) {
         return new CommandText(names, addresses, classCheck);
@@ -50,7 +50,8 @@ public final class CommandText {
     /**
      * Returns the text of a command.
      *
-     * @throws IllegalArgumentException if the text could not be read back; the message names the part and the reason
+     * @throws IllegalArgumentException if the text could not be read back; the message names the offending part and the
+     *     reason
      */
     public String write(Object command) {
         if (command instanceof String text) {
@@ -88,14 +89,14 @@ public final class CommandText {
     /**
      * Parses a command.
      *
-     * @param client returns the client's address of one of the {@link Addresses#types}
+     * @param client returns the client's address as one of the {@link Addresses#types}
      * @throws IllegalArgumentException if there is no such command; the message names the position and the reason
      */
     public Object read(String text, Function<Class<?>, Object> client) {
         return isPlain(text) ? text : readObject(text, client);
     }
 
-    /** Parses a string that is known not to be an unquoted string. */
+    /** Parses text that is known not to be an unquoted string. */
     Object readObject(String text, Function<Class<?>, Object> client) {
         return new CommandReader(names, addresses, client, check).read(Expression.parse(text), Object.class);
     }

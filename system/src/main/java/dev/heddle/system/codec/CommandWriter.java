@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/** Writes one command. Omits class names that follow from the declared type. */
+/** A writer for a single command. Omits class names that follow from the declared type. */
 final class CommandWriter {
     private static final List<Class<?>> ORDERED = List.of(SortedSet.class, LinkedHashSet.class, EnumSet.class,
             SortedMap.class, LinkedHashMap.class, EnumMap.class);
@@ -37,7 +37,7 @@ final class CommandWriter {
         return written.get(type);
     }
 
-    /** @throws IllegalArgumentException if a part of the value has no text */
+    /** @throws IllegalArgumentException if part of the value cannot be written as text */
     String write(Object value, Type declared) {
         if (value == null) {
             return "null";
@@ -57,7 +57,7 @@ final class CommandWriter {
             Class<?> owner = constant.getDeclaringClass();
             return (owner == declaredClass ? "" : names.of(owner) + ".") + constant.name();
         } else if (type.getName().contains("$$anon$") && Scala.isA(type, Values.PRODUCT)) {
-            // A constant of an enum in Scala 3.
+            // A Scala 3 enum constant.
             return names.of(type.getSuperclass()) + "." + Scala.call(value, "productPrefix");
         } else if (value instanceof Optional<?> optional) {
             return optional.map(content -> "Optional[" + write(content, Types.element(declared, 0)) + "]")

@@ -40,7 +40,7 @@ record Expression(int column, Expression key, boolean quoted, String word, List<
     }
 
     static String quote(String text) {
-        // Between the quotes, spaces at the ends need no escapes.
+        // Inside quotes, leading and trailing spaces need no escaping.
         String escaped = Escapes.escape('"' + text + '"');
         return '"' + escaped.substring(1, escaped.length() - 1).replace("\"", "\\\"") + '"';
     }

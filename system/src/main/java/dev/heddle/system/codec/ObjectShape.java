@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The fields that make up the objects of a class, and a way to create an object from their values. */
+/** The fields that make up an instance of a class, and a way to create an object from their values. */
 final class ObjectShape {
     private static final ClassValue<ObjectShape> SHAPES = new ClassValue<>() {
         @Override
@@ -60,7 +60,7 @@ final class ObjectShape {
 
     /** @throws IllegalArgumentException if objects of the class cannot be created from the values of their fields */
     static ObjectShape of(Class<?> type) {
-        // Scala has subclasses of its tuples for primitive values.
+        // Scala specializes tuples for primitive values by subclassing them.
         return SHAPES.get(type.getName().endsWith("$sp") ? type.getSuperclass() : type);
     }
 
@@ -110,8 +110,8 @@ final class ObjectShape {
     }
 
     /**
-     * Returns a handle that calls a constructor with an array of arguments. {@code Constructor.newInstance} refuses the
-     * enums of Scala 3.
+     * Returns a handle that calls a constructor with an array of arguments. {@code Constructor.newInstance} rejects
+     * Scala 3 enums.
      */
     private static MethodHandle handle(Constructor<?> constructor) throws ReflectiveOperationException {
         constructor.setAccessible(true);
@@ -120,15 +120,15 @@ final class ObjectShape {
                 .asType(MethodType.methodType(Object.class, Object[].class));
     }
 
-    /** Returns a constructor that skips the constructors of the class, as Java's serialization does. */
+    /** Returns a constructor that skips the class's own constructors, as Java serialization does. */
     private static Constructor<?> emptyConstructor(Class<?> type) throws ReflectiveOperationException {
-        // By reflection, because the compiler warns of classes of the module jdk.unsupported.
+        // Uses reflection, because the compiler warns about classes in the jdk.unsupported module.
         Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
         return (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
                 .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, Object.class.getConstructor());
     }
 
-    /** Returns true if a field may be read. The JDK's fields never may, because they differ between versions. */
+    /** Returns true if a field may be read. JDK fields are never read, because they differ between versions. */
     private static boolean canRead(Field field) {
         return !field.getDeclaringClass().getModule().isNamed() && field.trySetAccessible();
     }

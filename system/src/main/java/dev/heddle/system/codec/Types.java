@@ -8,7 +8,7 @@ import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.stream.Stream;
 
-/** Reads the declared types of fields. */
+/** Utilities for reading the declared types of fields. */
 final class Types {
     private Types() {}
 
@@ -25,7 +25,7 @@ final class Types {
                 : ((TypeVariable<?>) type).getBounds()[0]);
     }
 
-    /** Returns the declared type of a collection's elements, or with index 1 that of a map's values. */
+    /** Returns the declared element type of a collection or, for index 1, the value type of a map. */
     static Type element(Type type, int index) {
         if (type instanceof ParameterizedType generic && index < generic.getActualTypeArguments().length) {
             return generic.getActualTypeArguments()[index];
@@ -35,7 +35,7 @@ final class Types {
         return type instanceof Class<?> plain && plain.isArray() ? plain.getComponentType() : Object.class;
     }
 
-    /** Returns true if a class is the declared class, or one of the subclasses that it permits by name. */
+    /** Returns true if a class is the declared class, or one of its explicitly permitted subclasses. */
     static boolean names(Class<?> declared, Class<?> type) {
         return declared == type || declared.isSealed()
                 && Stream.of(declared.getPermittedSubclasses()).anyMatch(permitted -> names(permitted, type));

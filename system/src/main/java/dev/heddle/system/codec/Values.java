@@ -33,7 +33,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Values of the JDK and of Scala: numbers, times and collections. */
+/** JDK and Scala value types: numbers, times and collections. */
 final class Values {
     static final String PRODUCT = "scala.Product";
     static final String ITERABLE = "scala.collection.Iterable";
@@ -106,7 +106,7 @@ final class Values {
                 : value instanceof Long ? value + "L" : value instanceof Float ? value + "f" : null;
     }
 
-    /** Returns the value of a string written by {@link #literal}, or null for other texts. */
+    /** Returns the value of a string written by {@link #literal}, or null for other strings. */
     static Object parseLiteral(String text) {
         if (!NUMBER.matcher(text).matches()) {
             return text.equals("true") ? Boolean.TRUE : text.equals("false") ? Boolean.FALSE : null;

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** The commands that the clients of a scenario send. */
 public final class ClientCommands {
-    /** The end of the text of a reply that does not fit the scenario's class of the same name. */
+    /** The suffix added to the text of a reply that is incompatible with the scenario's class of the same name. */
     private static final String MISFIT = " (of another version)";
 
     private final List<CommandSource> sources = new ArrayList<>();
@@ -49,7 +49,7 @@ public final class ClientCommands {
                         new CommandSource(group.stream().map(NodeSpec::name).toList(), receiver, message)));
     }
 
-    /** Allows classes in commands, beside those that {@link CommandClasses} learns. */
+    /** Allows classes in commands, in addition to those that {@link CommandClasses} learns. */
     public void allow(List<Class<?>> classes) {
         allowed.addAll(classes);
     }
@@ -76,7 +76,7 @@ public final class ClientCommands {
         probe = command;
     }
 
-    /** Completes the commands, once the scenario is defined and its actor library is known. */
+    /** Finalizes the commands once the scenario is defined and its actor library is known. */
     public void complete(ClassLoader loader, Addresses addresses) {
         nobody = addresses.nobody();
         copies = new CommandText(List.of(), loader, addresses);
@@ -111,7 +111,7 @@ public final class ClientCommands {
         return text == null ? null : new Workload.Draw(text, node -> isLikelyReceiver(text, node));
     }
 
-    /** Returns true if a node is suitable for a command that has no receivers of its own, such as a query. */
+    /** Returns true if a node is suitable for a command that has no designated receivers, such as a query. */
     public boolean isLikelyReceiver(String text, String node) {
         return commands instanceof DrawnCommands drawn ? drawn.getsSimilar(text, node) : sends(text, node);
     }
@@ -129,7 +129,7 @@ public final class ClientCommands {
         return calls;
     }
 
-    /** Returns the message for the text of a command, or the request of a session's call. */
+    /** Returns the message for a command string, or the request for a session's call. */
     public Object command(String text) {
         return calls.get(text) != null ? calls.get(text) : commands.message(text, nobody);
     }
@@ -140,9 +140,9 @@ public final class ClientCommands {
     }
 
     /**
-     * Returns the reply that a client gets for a reply of the application.
+     * Converts an application reply to the reply that the client receives.
      *
-     * @param translation null unless the answering process has its own classpath
+     * @param translation null unless the replying process has its own classpath
      */
     public Reply reply(Object answer, boolean error, Translation translation) {
         if (translation == null) {
@@ -159,7 +159,8 @@ public final class ClientCommands {
     }
 
     private Reply uncopied(Object answer, boolean error, Translation translation) {
-        // A value of a class that both sides know, such as a list, has failed because of another version of its parts.
+        // Copying a value of a class that both sides know, such as a list, failed because its contents are from another
+        // version.
         boolean misfit = translation.hasOtherClassFor(answer)
                 || translation.isKnownToScenario(answer) && translation.isValue(answer);
         if (!misfit) {

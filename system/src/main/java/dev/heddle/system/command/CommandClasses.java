@@ -9,19 +9,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The classes that the commands of a schedule may name. Creating an object runs the code of its class, and a schedule
- * may come from a stranger, so only the classes of the scenario's own commands are allowed.
+ * The classes that a schedule's commands may name. Creating an object runs the code of its class, and a schedule
+ * may come from an untrusted source, so only the classes of the scenario's own commands are allowed.
  *
- * <p>They are learned from samples that are the same in every JVM. A search is held to the same classes as a replay,
- * so that it cannot save a schedule that a replay would refuse.
+ * <p>They are learned from samples that are the same in every JVM. A search is restricted to the same classes as a
+ * replay, so that it cannot save a schedule that a replay would reject.
  */
 final class CommandClasses {
-    /** The limits of the samples of one kind of command. */
+    /** The sampling limits for each kind of command. */
     private static final int MAX_SAMPLES = 500;
     private static final int MAX_CHARACTERS = 200_000;
 
     private final Set<Class<?>> ofCommands = ConcurrentHashMap.newKeySet();
-    /** Probes and queries are not in schedules: a replay creates them again before it reads them. */
+    /** Probes and queries are not in schedules: a replay recreates them before parsing them. */
     private final Set<Class<?>> ofQueries = ConcurrentHashMap.newKeySet();
 
     /** Allows a class in commands, with its permitted subclasses. */
@@ -43,7 +43,7 @@ final class CommandClasses {
             try {
                 characters += learning.write(command.apply(new EdgeSource(new SeededSource(new Rng(i), i)))).length();
             } catch (RuntimeException | AssertionError unusable) {
-                // A search may never make these draws. If it does, it reports the error.
+                // A search may never draw these values. If it does, it reports the error.
             }
         }
     }
@@ -63,7 +63,10 @@ final class CommandClasses {
         }
     }
 
-    /** Draws that make rare commands common: all chances are even, and the bounds of a range are favored. */
+    /**
+     * Draws that make rare commands common: random yes-or-no choices have even odds, and the bounds of a range are
+     * favored.
+     */
     private record EdgeSource(RandomSource uniform) implements RandomSource {
         @Override
         public int between(int low, int high) {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class DrawnCommands implements Commands {
     /** The number of sample commands of each kind. Schedules can use the simple names of the samples' classes. */
     private static final int SAMPLES = 20;
-    /** The maximum number of characters of a command, which takes one line of a schedule. */
+    /** The maximum length in characters of a command, which occupies one line of a schedule. */
     private static final int MAX_LENGTH = 100_000;
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
@@ -38,14 +38,14 @@ final class DrawnCommands implements Commands {
     private final CommandClasses classes = new CommandClasses();
     private final Client nobody;
     /**
-     * The sources of sampled commands, by the text of the command without its numbers. They only help to place probes
+     * The sources of sampled commands, keyed by command text with the numbers removed. They only help route probes
      * and queries, for which the scenario names no receivers.
      */
     private final Map<String, Set<CommandSource>> sources = new HashMap<>();
 
     private record Sample(Object message, CommandSource source) {}
 
-    /** @param probe makes a command that a healthy system answers; null if there is none */
+    /** @param probe creates a command that a healthy system answers; null if there is none */
     DrawnCommands(List<CommandSource> commands, BiFunction<RandomSource, Client, ?> probe, ClassLoader loader,
             Addresses addresses) {
         nobody = addresses.nobody();
@@ -70,7 +70,7 @@ final class DrawnCommands implements Commands {
         commands.forEach(command -> classes.sample(draws -> command.message().apply(draws, nobody), texts));
     }
 
-    /** Allows a class in commands, although no sample may have it. */
+    /** Allows a class in commands, even if no sample contains it. */
     void allow(Class<?> type) {
         classes.allow(type);
     }
@@ -106,14 +106,14 @@ final class DrawnCommands implements Commands {
         return draw(draws).text();
     }
 
-    /** Returns the next command, with the receivers that the scenario has named for it. */
+    /** Returns the next command, with the receivers that the scenario specifies for it. */
     Workload.Draw draw(RandomSource draws) {
         CommandSource source = commands.get(commands.size() == 1 ? 0 : draws.between(0, commands.size() - 1));
         String text = write(message(source, draws), classes::requireInCommands);
         return new Workload.Draw(addressed(source.receiver(), text), source.nodes()::contains);
     }
 
-    /** Returns the text of a command for the actor with a path. */
+    /** Returns the text of a command for the actor at the given path. */
     private static String addressed(String receiver, String command) {
         return receiver.isEmpty() ? command : "/" + receiver + " " + command;
     }
@@ -133,7 +133,9 @@ final class DrawnCommands implements Commands {
         return receiver(text).isEmpty() ? text : CommandText.quote(text);
     }
 
-    /** Returns true if any source names the command's actor on a node. A string does not tell its source. */
+    /**
+     * Returns true if any source names the command's actor on a node. The command text does not identify its source.
+     */
     @Override
     public boolean sends(String text, String node) {
         return possibleSources(text, node).findAny().isPresent();
@@ -149,7 +151,7 @@ final class DrawnCommands implements Commands {
         return commands.stream().filter(source -> source.receiver().equals(path) && source.nodes().contains(node));
     }
 
-    /** Returns true if a node gets commands that resemble a probe or a query, or if no sample resembles it. */
+    /** Returns true if a node receives commands that resemble a probe or a query, or if no sample resembles it. */
     boolean getsSimilar(String text, String node) {
         String path = receiver(text);
         Set<CommandSource> known = sourcesOf(withoutReceiver(text));
@@ -168,7 +170,7 @@ final class DrawnCommands implements Commands {
     }
 
     /**
-     * Returns the text of a message for an actor that gets such commands.
+     * Returns the text of a message for an actor that receives such commands.
      *
      * @param preferred the path of the actor to use, unless such commands go only to other actors
      */
@@ -180,7 +182,7 @@ final class DrawnCommands implements Commands {
         return addressed(paths.contains(preferred) ? preferred : paths.get(0), text);
     }
 
-    /** Returns the sources that make commands like this one. */
+    /** Returns the sources that create commands like this one. */
     private Set<CommandSource> sourcesOf(String command) {
         return sources.getOrDefault(shape(command), sources.getOrDefault(kind(command), Set.of()));
     }
@@ -199,7 +201,7 @@ final class DrawnCommands implements Commands {
         return receiver(text).isEmpty() ? text : text.substring(text.indexOf(' ') + 1);
     }
 
-    /** Writes a reply like a command if possible, so that schedules and traces show both in one form. */
+    /** Writes a reply like a command if possible, so that schedules and traces show both in the same format. */
     @Override
     public String response(Object message) {
         try {

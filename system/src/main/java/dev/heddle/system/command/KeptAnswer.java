@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * A reply of the application, as properties read it. They get the object itself. A copy is needed only if the
+ * An application reply, as seen by properties. Properties receive the original object. A copy is needed only if the
  * application changes the object later, or has another version of its class.
  */
 public abstract sealed class KeptAnswer {
@@ -20,20 +20,20 @@ public abstract sealed class KeptAnswer {
         this.original = original;
     }
 
-    /** Keeps a reply that a client gets now. */
+    /** Retains a reply that a client has just received. */
     static KeptAnswer of(Object answer, CommandText copies) {
         return SimulatedJvm.withoutEffect(() -> new Own(answer, copies));
     }
 
-    /** Keeps a reply that could not be copied to the scenario's class of the same name. */
+    /** Retains a reply that could not be copied to the scenario's class of the same name. */
     static KeptAnswer ofOtherVersion(Object answer) {
         return new OfOtherVersion(answer);
     }
 
     /**
-     * Returns the reply of a reply, for a property that takes answers of any class.
+     * Returns the value of a reply, for a property that accepts replies of any class.
      *
-     * @throws HookError if a needed copy is impossible
+     * @throws HookError if a required copy cannot be made
      */
     public static Object in(Reply reply) {
         if (reply.value() instanceof SessionEnd end) {
@@ -44,19 +44,22 @@ public abstract sealed class KeptAnswer {
         return reply.error() && kept instanceof OfOtherVersion ? kept.original : kept.as(Object.class);
     }
 
-    /** Returns true if the reply is the exception of a session or of one of its calls, or a session without calls. */
+    /**
+     * Returns true if the reply represents an exception from a session or one of its calls, or a session that made no
+     * calls.
+     */
     public static boolean isAbsent(Reply reply) {
         return reply.value() instanceof SessionEnd end ? end.thrown() != null || end.result() == null
                 || isAbsent(end.result()) : reply.value() instanceof Throwable;
     }
 
-    /** Returns true if the reply has a type, or another version of that type. */
+    /** Returns true if the reply is of the given type, or another version of that type. */
     public abstract boolean isA(Class<?> type);
 
     /**
-     * Returns the reply as it was given.
+     * Returns the reply as it was when sent.
      *
-     * @throws HookError if a needed copy is impossible
+     * @throws HookError if a required copy cannot be made
      */
     public abstract <T> T as(Class<T> type);
 
@@ -66,7 +69,7 @@ public abstract sealed class KeptAnswer {
     }
 
     private static final class Own extends KeptAnswer {
-        /** The reply's contents when it was given; the reply itself if it is immutable. */
+        /** The reply's contents when it was sent; the reply itself if it is immutable. */
         private final Object snapshot;
         private final Supplier<Object> copier;
         private Object copy;
@@ -88,7 +91,7 @@ public abstract sealed class KeptAnswer {
             }
         }
 
-        /** Returns true for equal immutable answers, so that the check of linearizability can share its work. */
+        /** Returns true for equal immutable replies, so that the linearizability check can reuse work. */
         @Override
         public boolean equals(Object other) {
             return other == this || other instanceof Own own && copier == null && own.copier == null

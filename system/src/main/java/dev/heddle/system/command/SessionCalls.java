@@ -10,11 +10,11 @@ public final class SessionCalls {
      * The query of a {@code ReadBack}.
      *
      * @param query a request as text, or a {@code Callable}
-     * @param http the client that has made the acknowledged call, or null if another library has
+     * @param http the client that made the acknowledged call, or null if another library made it
      */
     public record Query(Object query, HttpSession http) {}
 
-    /** The requests and the queries, by their texts. */
+    /** The requests and queries, keyed by text. */
     private final Map<String, Object> byText = new HashMap<>();
     private final Map<Integer, HttpSession> clients = new HashMap<>();
 
@@ -29,7 +29,7 @@ public final class SessionCalls {
         clients.put(operation, http);
     }
 
-    /** Returns the request or the {@link Query} with a string, or null. */
+    /** Returns the request or the {@link Query} with the given text, or null. */
     public Object get(String text) {
         return byText.get(text);
     }

@@ -4,17 +4,17 @@ import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 
 /**
- * The result of a session, as the value of its {@link Reply}. Properties do not get it as a reply.
+ * The result of a session, as the value of its {@link Reply}. Properties do not see it as a reply.
  *
- * @param result an error that the session has ignored, or else the reply to its last call, or null
- * @param thrown the exception that has ended the session, or null
- * @param violation null unless that exception is a failure of the application
+ * @param result an error that the session ignored, or else the reply to its last call, or null
+ * @param thrown the exception that ended the session, or null
+ * @param violation null unless that exception is an application failure
  */
 public record SessionEnd(Reply result, Throwable thrown, Violation violation) {
     /** The id of the invariant that clients' assertions hold. */
     public static final String INVARIANT = "client-assertions";
 
-    /** Returns the reply, which is an error if the session has thrown, or its result is one. */
+    /** Returns the reply, which is an error if the session threw or its result is an error. */
     public Reply reply(String text) {
         return new Reply(text, this, thrown != null || result != null && result.error(),
                 result != null && result.rejection());

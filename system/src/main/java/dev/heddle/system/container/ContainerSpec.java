@@ -6,7 +6,7 @@ import java.util.SortedMap;
 /**
  * The arguments of {@code docker run}, other than the image.
  *
- * @param ports the port of the host for each published port of the container
+ * @param ports the host port for each published container port
  * @param files the contents of the files that are copied or mounted, by their paths in the container; the path of an
  *     empty directory ends with a slash
  */

@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The images for which Heddle has a server. Each server is in an optional module, so its class is only named. */
+/**
+ * The images for which Heddle has a server. Each server is in an optional module, so its class is referenced only by
+ * name.
+ */
 enum KnownImage {
     POSTGRES("postgres|postgis/postgis|pgvector/pgvector|ankane/pgvector|timescale/timescaledb",
             "dev.heddle.postgres.PostgresImage"),
@@ -21,7 +24,7 @@ enum KnownImage {
         this.className = className;
     }
 
-    /** Returns the server for an image, or refuses the image. */
+    /** Returns the server for an image, or reports the image as unsupported. */
     static KnownImage of(ImageName image) {
         return Stream.of(values())
                 .filter(known -> image.isFrom(known.repositories) || image.substituteFor().matches(known.repositories))

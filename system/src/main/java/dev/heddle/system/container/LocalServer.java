@@ -8,14 +8,14 @@ import dev.heddle.jvm.rewriting.RewriterOwner;
 /** A server that existing tests expect at a fixed address, without starting it themselves. */
 public interface LocalServer {
     /**
-     * Lets the process of some tests reach the server.
+     * Makes the server reachable from a test process.
      *
      * @throws IllegalArgumentException if the settings are invalid
      */
     void offerTo(SimulatedProcess tests, ProjectSettings.LocalDatabase settings);
 
     /**
-     * Offers the server that the {@link ProjectSettings} name, if there is one.
+     * Provides the server named in the {@link ProjectSettings}, if there is one.
      *
      * @throws HookError if the settings are invalid, or the server's module is missing
      */

@@ -12,7 +12,7 @@ import java.net.BindException;
 import java.util.concurrent.Callable;
 
 /**
- * A server that the application has started on its own node. It is reached at {@code localhost}, and ends with the
+ * A server that the application has started on its own node. It is reachable at {@code localhost}, and stops with the
  * application's process.
  */
 public final class SimulatedContainer {
@@ -26,7 +26,7 @@ public final class SimulatedContainer {
         this.process = process;
     }
 
-    /** Refuses an image for which there is no server, and a caller that is not a process. */
+    /** Blocks the call if there is no server for the image, or if the caller is not a process. */
     public static void requireSupported(ImageName image) {
         KnownImage.of(image);
         if (SimulatedThread.current() == null || SimulatedProcess.current().environment() == null) {
@@ -36,7 +36,7 @@ public final class SimulatedContainer {
     }
 
     /**
-     * Starts a {@linkplain #requireSupported supported} container beside the calling process, and waits until its
+     * Starts a {@linkplain #requireSupported supported} container alongside the calling process, and waits until its
      * server accepts clients.
      *
      * @throws Exception if the real container would not start either
@@ -74,13 +74,13 @@ public final class SimulatedContainer {
         return process;
     }
 
-    /** Returns the host's port for a port of the container. A port that is not published gets an unused one. */
+    /** Returns the host port for a container port. A port that is not published gets an unused one. */
     public int hostPort(int port) {
         return spec.ports().containsKey(port) ? spec.ports().get(port) : process.jvm().tcp().freePort();
     }
 
     /**
-     * Tells the user that the server differs from the image's.
+     * Tells the user that the server differs from the one in the image.
      *
      * @param server the product and its version
      */
@@ -89,7 +89,7 @@ public final class SimulatedContainer {
     }
 
     /**
-     * Refuses a part of the configuration, and returns the error to throw.
+     * Reports part of the configuration as unsupported, and returns the error to throw.
      *
      * @param part such as "the file /init.sh"
      */
@@ -98,7 +98,7 @@ public final class SimulatedContainer {
                 + ", which Heddle does not support", remedy + "; see docs/testcontainers.md");
     }
 
-    /** Runs code on the container's main thread, waits for its end, and passes on its exception. */
+    /** Runs code on the container's main thread, waits for it to finish, and rethrows any exception. */
     public void runMain(Callable<?> code) throws Exception {
         Completion end = new Completion();
         inNextStep(TaskKind.START.label(), () -> process.startMain(() -> {
@@ -115,7 +115,7 @@ public final class SimulatedContainer {
         }
     }
 
-    /** Kills the server, and waits until its connections are closed. Its data are lost. */
+    /** Kills the server, and waits until its connections are closed. Its data is lost. */
     public void stop() {
         Completion end = new Completion();
         inNextStep("kill", () -> {
@@ -129,7 +129,7 @@ public final class SimulatedContainer {
         process.jvm().port().ready(new NamedTask(process.endpoint(), name, false), action);
     }
 
-    /** The end of some work of the container, for which a thread of the application waits. */
+    /** The completion of a container task that an application thread waits for. */
     private static final class Completion {
         private final WaitQueue waiting = new WaitingThreads();
         private boolean done;

@@ -45,13 +45,15 @@ public final class Definition {
     private static final int MAX_SESSION_STEPS = 8;
     private static final int ROUNDS_WITH_SERVERS = 3;
 
-    /** The default length for processes. It is a time, because heartbeats would use up a limit on deliveries. */
+    /**
+     * The default execution length for processes. It is a duration, because heartbeats would exhaust a delivery limit.
+     */
     private static final Duration PROCESS_TIME = Duration.ofSeconds(90);
 
-    /** The approximate time in which a cluster with default settings removes a crashed node. */
+    /** The approximate time that a cluster with default settings takes to remove a crashed node. */
     private static final Duration CLUSTER_REACTION = Duration.ofSeconds(30);
 
-    /** The time that the default length adds for each node that is upgraded. */
+    /** The time added to the default execution length for each upgraded node. */
     private static final Duration UPGRADE_TIME = Duration.ofSeconds(40);
 
     public final List<Invariant> invariants = new ArrayList<>();
@@ -62,7 +64,7 @@ public final class Definition {
     /** The translations for the programs with an actor library. */
     public final List<Translation> translations = new ArrayList<>();
     public final ScenarioSpec spec;
-    /** The time that the wall clocks show when an execution begins. */
+    /** The wall-clock time at the start of an execution. */
     public final StartDate date;
     public final ServerFaults serverFaults;
     /** The property that reads acknowledged commands back, or null. */
@@ -103,12 +105,12 @@ public final class Definition {
         return commands;
     }
 
-    /** Returns true if the scenario has a client that is code. */
+    /** Returns true if the scenario has a client written as code. */
     public boolean hasClients() {
         return hasProcesses() && specs.stream().anyMatch(node -> settingsOf(node).client != null);
     }
 
-    /** Returns the settings of the process with an index. */
+    /** Returns the settings of the process at the given index. */
     public ProcessSpec.Settings process(int node) {
         return settingsOf(specs.get(node));
     }
@@ -118,12 +120,12 @@ public final class Definition {
         return process(node).old != null || process(node).server ? process(node).old : spec.old;
     }
 
-    /** Returns true if a node counts for the application's cluster: for its discovery, its seeds and its majority. */
+    /** Returns true if a node counts as part of the application's cluster for discovery, seed nodes and majorities. */
     public boolean canBeMember(int node) {
         return !outsideCluster.get(node);
     }
 
-    /** Returns the translation for the objects of a program's class loader, or null for any other loader. */
+    /** Returns the translation for objects from a program's class loader, or null for any other loader. */
     public Translation translation(ClassLoader loader) {
         for (Translation translation : translations) {
             if (translation.programLoader() == loader) {
@@ -153,7 +155,7 @@ public final class Definition {
         return commands.all();
     }
 
-    /** Returns the node that got a command, and the other nodes that the scenario certainly allows for it. */
+    /** Returns the node that received a command, and the other nodes that are known to be valid receivers for it. */
     public List<String> receiversLike(ClientEvent command) {
         String got = names.get(command.node());
         return names.stream().filter(node -> node.equals(got)
@@ -167,7 +169,7 @@ public final class Definition {
                 .filter(Objects::nonNull).max(Comparator.naturalOrder()).orElseThrow();
     }
 
-    /** Returns the settings of a search. By default, all executions have a recovery phase if a property has a deadline. */
+    /** Returns the search settings. By default, all executions have a recovery phase if a property has a deadline. */
     public Preferences preferences() {
         boolean live = invariants.stream().anyMatch(invariant -> invariant.within() != null);
         Map<String, Double> weights = new TreeMap<>();

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the scenarios of a class: methods that return one, and lambdas within its methods. */
+/** A finder for the scenarios in a class: methods that return one, and lambdas within its methods. */
 public final class ScenarioMethods {
     private static final Set<String> PREFIXES = Set.of("", "lambda", "anonfun");
     private static final Set<String> INITIALIZERS = Set.of("new", "init", "static");

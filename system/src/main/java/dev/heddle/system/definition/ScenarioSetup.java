@@ -26,7 +26,7 @@ public final class ScenarioSetup implements Setup {
     /**
      * Creates a setup.
      *
-     * @param bugs the ids of the seeded bugs that are on
+     * @param bugs the ids of the enabled seeded bugs
      * @param options the values of the scenario's own options, by name
      */
     public ScenarioSetup(int nodes, NetworkKind network, List<String> bugs, SortedMap<String, String> options) {
@@ -36,7 +36,7 @@ public final class ScenarioSetup implements Setup {
         this.options = new TreeMap<>(options);
     }
 
-    /** Returns a setup with {@link #DEFAULT_NODES} nodes, without bugs and options. */
+    /** Returns a setup with {@link #DEFAULT_NODES} nodes and no bugs or options. */
     public static ScenarioSetup on(NetworkKind network) {
         return new ScenarioSetup(DEFAULT_NODES, network, List.of(), new TreeMap<>());
     }

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
  * A request or a response.
  *
  * @param firstLine the request line or the status line
- * @param headers the values by name; the case of names is ignored. A value with several lines stands for several
- *     headers, as {@code Set-Cookie} needs.
+ * @param headers the values by case-insensitive name. A multi-line value represents repeated headers, as needed for
+ *     {@code Set-Cookie}.
  */
 public record HttpMessage(String firstLine, Map<String, String> headers, byte[] body) {
 
@@ -24,7 +24,9 @@ public record HttpMessage(String firstLine, Map<String, String> headers, byte[] 
         return new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     }
 
-    /** Returns a message with a string as its body. The text counts as JSON if it begins like an object or an array. */
+    /**
+     * Returns a message with a string as its body. The body is treated as JSON if it starts like an object or an array.
+     */
     public static HttpMessage of(String firstLine, Map<String, String> headers, String body) {
         Map<String, String> all = newHeaders();
         if (!body.isEmpty()) {
@@ -34,7 +36,7 @@ public record HttpMessage(String firstLine, Map<String, String> headers, byte[] 
         return new HttpMessage(firstLine, all, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns a word of the first line, counted from 0: the method and the target, or the version and the status. */
+    /** Returns a token of the first line by 0-based index: the method and the target, or the version and the status. */
     public String word(int index) {
         return firstLine.split(" ")[index];
     }
@@ -49,7 +51,7 @@ public record HttpMessage(String firstLine, Map<String, String> headers, byte[] 
         return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
     }
 
-    /** Returns the writes of a response whose body has up to two chunks. */
+    /** Returns the writes that make up a response whose body has up to two chunks. */
     public List<byte[]> chunks() {
         Map<String, String> chunked = newHeaders();
         chunked.putAll(headers);

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Reads requests or responses from the bytes of a connection, as they arrive. */
+/** An incremental parser for the requests or responses on a connection. */
 public final class HttpParser {
 
     private static final String LINE_END = "\r\n";
     private static final Pattern WITHOUT_BODY = Pattern.compile("HTTP/\\S+ (1..|204|304)\\b.*");
-    /** A response such as "100 Continue", after which the final one follows. */
+    /** An interim response such as "100 Continue", which precedes the final response. */
     private static final Pattern INTERIM = Pattern.compile("HTTP/\\S+ 10[023]\\b.*");
 
-    /** The bytes that belong to no complete message yet, one in each character. */
+    /** The bytes that are not yet part of a complete message, one per character. */
     private final StringBuilder input = new StringBuilder();
     private final boolean answersHead;
     private boolean ended;

@@ -14,17 +14,17 @@ import java.util.concurrent.TimeUnit;
 public final class Database {
     private final Map<String, Entity> entities = new HashMap<>();
     private final Map<String, Lease> leases = new HashMap<>();
-    /** All events that were ever written, in the order of their offsets. */
+    /** All events that were ever written, in offset order. */
     private final List<StoredEvent> log = new ArrayList<>();
     private final List<Long> timestampsMicros = new ArrayList<>();
     private final List<Runnable> readers = new ArrayList<>();
 
-    /** Returns the data of a persistence id. */
+    /** Returns the data for a persistence id. */
     public Entity entity(String persistenceId) {
         return entities.computeIfAbsent(persistenceId, id -> new Entity());
     }
 
-    /** Stores an event, and tells the queries that wait for one. */
+    /** Stores an event, and notifies the queries that are waiting for one. */
     public void append(StoredEvent event) {
         Entity entity = entity(event.key());
         entity.highestSequenceNr = Math.max(entity.highestSequenceNr, event.header().sequenceNr());
@@ -37,18 +37,20 @@ public final class Database {
         waiting.forEach(Runnable::run);
     }
 
-    /** Returns the offset of the newest event. Offsets count from 1. */
+    /** Returns the offset of the newest event. Offsets start at 1. */
     public int lastOffset() {
         return log.size();
     }
 
-    /** Returns the event with an offset, or null if it was deleted. */
+    /** Returns the event at the given offset, or null if it was deleted. */
     public StoredEvent eventAt(int offset) {
         StoredEvent event = log.get(offset - 1);
         return entity(event.key()).events.get(event.header().sequenceNr()) == event ? event : null;
     }
 
-    /** Returns the time at which the event with an offset was stored. The times increase strictly with the offsets. */
+    /**
+     * Returns the time at which the event at the given offset was stored. The times increase strictly with the offsets.
+     */
     public Instant timestampAt(int offset) {
         return Instant.EPOCH.plus(timestampsMicros.get(offset - 1), ChronoUnit.MICROS);
     }
@@ -95,7 +97,7 @@ public final class Database {
     }
 
     /**
-     * A possible owner of leases.
+     * A potential lease owner.
      *
      * @param timeoutNanos the time after which an unrenewed lease expires
      */
@@ -107,7 +109,7 @@ public final class Database {
     public static final class Entity {
         public final NavigableMap<Long, StoredEvent> events = new TreeMap<>();
         public final NavigableMap<Long, StoredSnapshot> snapshots = new TreeMap<>();
-        /** The highest sequence number ever written, also if that event was deleted. */
+        /** The highest sequence number ever written, even if that event was deleted. */
         public long highestSequenceNr;
         /** The revision of {@link #state}, or 0 if there was none. */
         public long revision;

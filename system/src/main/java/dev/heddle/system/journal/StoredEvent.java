@@ -12,8 +12,8 @@ public record StoredEvent(String key, EventHeader header, StoredObject payload, 
     /**
      * The metadata of an event.
      *
-     * @param manifest the manifest of the event adapter
-     * @param replica the metadata of replicated event sourcing, or null
+     * @param manifest the event adapter's manifest
+     * @param replica the replicated event sourcing metadata, or null
      */
     public record EventHeader(
             String persistenceId, long sequenceNr, String manifest, String writerUuid, StoredObject replica) {}

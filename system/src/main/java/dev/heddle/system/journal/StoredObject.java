@@ -2,15 +2,15 @@ package dev.heddle.system.journal;
 
 import dev.heddle.harness.host.AppVersion;
 
-/** An object outside of its process. */
+/** An object stored outside its process. */
 public sealed interface StoredObject {
-    /** An object as the application's serializer has written it. */
+    /** An object as written by the application's serializer. */
     record Serialized(int serializer, String manifest, byte[] bytes, AppVersion writer) implements StoredObject {}
 
     /**
      * An object in a journal that does not serialize.
      *
-     * @param loader the class loader of the process that has stored it
+     * @param loader the class loader of the process that stored it
      */
     record Unserialized(Object object, ClassLoader loader) implements StoredObject {}
 }

@@ -1,2 +1,2 @@
-/** The simulated database of persistent actors. It holds bytes, so that processes of any classpath can read it. */
+/** The simulated database for persistent actors. It holds bytes, so that processes with any classpath can read it. */
 package dev.heddle.system.journal;

@@ -7,8 +7,8 @@ import java.util.function.Function;
 /**
  * A client's command that has reached its process.
  *
- * @param path the path of the receiving actor without its first slash, or an empty string
- * @param contents creates the message, given the client that gets its reply
+ * @param path the path of the receiving actor without its leading slash, or an empty string
+ * @param contents creates the message, given the client that receives its reply
  * @param sinceNanos the simulated time of its arrival
  */
 public record ArrivedCommand(Message arrived, String path, Function<Client, Object> contents, long sinceNanos) {}

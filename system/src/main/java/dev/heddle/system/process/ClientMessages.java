@@ -9,11 +9,11 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.codec.Translation;
 import dev.heddle.system.definition.Definition;
 
-/** The commands and answers of clients in the classes of one process. */
+/** Client commands and replies, represented in one process's classes. */
 public final class ClientMessages {
     private final Definition scenario;
     private final Node node;
-    /** Null if the process has the scenario's classpath. */
+    /** Null if the process uses the scenario's classpath. */
     private final Translation translation;
 
     public ClientMessages(Definition scenario, SimulatedProcess process) {
@@ -22,7 +22,7 @@ public final class ClientMessages {
         translation = scenario.translation(process.loader());
     }
 
-    /** Returns the message for a command, with the address of the client that gets its reply. */
+    /** Returns the message for a command, with the address of the client that receives its reply. */
     public Object message(ArrivedCommand command, Client client) {
         if (translation == null) {
             return command.contents().apply(client);
@@ -37,7 +37,7 @@ public final class ClientMessages {
         }
     }
 
-    /** Returns the reply that a client gets for a reply; see {@link Reply#error}. */
+    /** Converts a message to the reply that a client receives; see {@link Reply#error}. */
     public Reply reply(Object answer, boolean error) {
         return scenario.clientCommands().reply(answer, error, translation);
     }

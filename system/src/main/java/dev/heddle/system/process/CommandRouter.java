@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The entry point of one process for clients' commands. A request goes to the HTTP server, and any other command to an
- * actor. A command waits until the application can take it.
+ * A process's entry point for client commands. A request goes to the HTTP server, and any other command to an
+ * actor. A command waits until the application can accept it.
  */
 final class CommandRouter {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -45,7 +45,7 @@ final class CommandRouter {
         port = process.jvm().port();
     }
 
-    /** Accepts commands from now on, beginning with those that have waited. */
+    /** Starts accepting commands, beginning with those that are waiting. */
     void open() {
         open = true;
         while (!waiting.isEmpty()) {
@@ -118,7 +118,7 @@ final class CommandRouter {
         }
     }
 
-    /** Tries the command again after a second, because the application may still be starting. */
+    /** Retries the command after a second, because the application may still be starting. */
     private void retry(ArrivedCommand command, String receiver) {
         if (port.faultFree() && port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS) {
             throw HookError.wrong("the command " + command.arrived().text(), "needs " + receiver + ", but "

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * A client's HTTP request as text: {@code POST :8080/seats/7 [Authorization: Bearer 42] {"customer": "ann"}}. The port,
  * the headers and the body are optional.
  *
- * @param port the port of the server, or 0 if the text names none
+ * @param port the server port, or 0 if the text does not specify one
  */
 record HttpCommand(String method, int port, String path, Map<String, String> headers, String body) {
 
@@ -21,7 +21,7 @@ record HttpCommand(String method, int port, String path, Map<String, String> hea
     private static final Pattern FORM = Pattern.compile("(?<method>GET|HEAD|POST|PUT|DELETE|PATCH|OPTIONS)"
             + " (:(?<port>[0-9]{1,5}))?(?<path>/\\S*)(?<headers>(" + HEADER + ")*)( (?<body>.*))?", Pattern.DOTALL);
 
-    /** Returns the request that a client's command stands for, or null if the command is not a request. */
+    /** Returns the request that a client's command represents, or null if the command is not a request. */
     static HttpCommand of(Object command) {
         Matcher form = FORM.matcher(command instanceof String text ? text : "");
         if (!form.matches()) {
@@ -36,7 +36,7 @@ record HttpCommand(String method, int port, String path, Map<String, String> hea
     /**
      * Sends the request over a new connection, and closes the connection after the response.
      *
-     * @param answered gets the response; it is not called if the connection breaks first
+     * @param answered receives the response; it is not called if the connection breaks first
      */
     void send(Connection connection, int serverPort, Consumer<HttpMessage> answered) {
         HttpParser parser = new HttpParser(method.equals("HEAD"));

@@ -26,9 +26,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The thread that runs the application's start-up code in one process. It may wait like any other thread. */
+/** The thread that runs the application's start-up code in one process. It may block like any other thread. */
 final class MainThread {
-    /** The number of lines of the application's log that are shown if its start fails. */
+    /** The number of application log lines shown if start-up fails. */
     private static final int OUTPUT_LINES = 5;
 
     /** The simulated time after which a main method counts as running, and no longer as starting. */
@@ -61,7 +61,7 @@ final class MainThread {
         host.process().startMain(this::run);
     }
 
-    /** Runs the start-up code. Returns the receiver of commands that a launcher has chosen, or null. */
+    /** Runs the start-up code. Returns the command receiver chosen by a launcher, or null. */
     private Object startApplication() throws Exception {
         ProcessSpec.Settings settings = scenario.process(node.index());
         settings.properties.forEach(System::setProperty);
@@ -127,8 +127,8 @@ final class MainThread {
     }
 
     /**
-     * Returns true, and leaves a remark, if a server gives up before it opens its port, after a fault has hit one of
-     * its connections or lookups. Frameworks such as Hibernate do not pass on the cause.
+     * Returns true, and records a remark, if a server gives up before it opens its port, after a fault has hit one of
+     * its connections or lookups. Frameworks such as Hibernate do not propagate the cause.
      */
     private boolean excusesLostContact(Throwable thrown) {
         boolean excused = thrown instanceof Exception && node.host().hasLostContact() && host.health.hasYetToListen();
@@ -149,7 +149,7 @@ final class MainThread {
     /** Called when the start-up code has returned, with its result or null. */
     private void returned(Object started) {
         boolean idle = !host.plugin.isActive() && !host.process().hasThreads();
-        // An immediate end is a mistake in the scenario. If time has passed, the process is a batch job that has done
+        // An immediate exit is a mistake in the scenario. If time has passed, the process is a batch job that has done
         // its work.
         if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.spec.identicalNodes) {
             throw HookError.wrong("the application on " + node.name(), "has ended at once; start its actor system or a"
@@ -171,7 +171,7 @@ final class MainThread {
                 && (port.faultFree() || port.nowNanos() == begunNanos);
     }
 
-    /** Returns true while the node's first main method runs, unless a fault is likely to have disturbed it. */
+    /** Returns true while the node's first main method is running, unless a fault is likely to have affected it. */
     private boolean isFirstStart() {
         return !ended && node.incarnation() == 1 && !node.disk().isFaulty()
                 && (port.faultFree() || isStarting() && !host.plugin.isActive());
@@ -183,7 +183,7 @@ final class MainThread {
 
     /**
      * Called when the application calls {@link System#exit}. After a fault, an error status is a way to recover. Before
-     * one, it is a failed start or a violation, except for a {@linkplain #crashesOnce single crash}.
+     * any fault, it is a failed start or a violation, except for a {@linkplain #crashesOnce single crash}.
      */
     void exits(int status, boolean orderly) {
         FailedExit exit = new FailedExit(status, orderly);
@@ -213,7 +213,9 @@ final class MainThread {
         return node.incarnation() == 1 && scenario.invariants.stream().anyMatch(property -> property.within() != null);
     }
 
-    /** Ends a failed start as rejected if a call has been refused, because the application may have needed it. */
+    /**
+     * Reports a failed start as unsupported if a call was blocked, because the application may have needed that call.
+     */
     private void rejectIfRefused(String failure, Throwable thrown) {
         host.process().denyMissingPeers();
         if (!port.refusals().isEmpty()) {

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The evidence of whether one process has come up. A reply that is not an error proves that it has. Without one, the
+ * The evidence for whether a process has come up. A reply that is not an error proves that it has. Without one, the
  * process counts as up unless it shows a sign of a failed start.
  */
 final class ProcessHealth {
-    /** The simulated time in which a node joins a cluster with default settings, with a wide margin. */
+    /** The simulated time that a node needs to join a cluster with default settings, with a wide margin. */
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_QUOTED = 200;
 
@@ -80,7 +80,7 @@ final class ProcessHealth {
         }
     }
 
-    /** Returns the simulated time from the call of the main method until now, or until the process ended. */
+    /** Returns the simulated time from the call to the main method until now, or until the process ended. */
     long ageNanos() {
         return (endedByItself() ? endedNanos : world.nowNanos()) - launchedNanos;
     }
@@ -90,7 +90,7 @@ final class ProcessHealth {
         return endedByItself() || hasServed() || host.process().node().up() && world.time().next() == null;
     }
 
-    /** Returns true if the process has to take commands, and has neither shown that it can, nor joined a cluster. */
+    /** Returns true if the process must accept commands but has neither shown that it can nor joined a cluster. */
     boolean isUnproven() {
         return hasNoWayIn() && !host.plugin.wasMember();
     }
@@ -129,7 +129,7 @@ final class ProcessHealth {
                 event -> event instanceof ClientEvent.Answered answer && answer.node() == index() && !answer.error());
     }
 
-    /** Returns the sign of a failed start with its remedy, as a clause that begins with "it". */
+    /** Describes the symptom of a failed start and its remedy, as a clause that begins with "it". */
     Optional<String> problem() {
         if (hasServed() || !fatal && scenario.spec.ready != null && world.readiness().reached()) {
             return Optional.empty();
@@ -186,7 +186,7 @@ final class ProcessHealth {
                 && host.process().node().up() && world.time().next() == null;
     }
 
-    /** Returns true if the process has ended quietly, and nothing tells a finished job from one that gave up. */
+    /** Returns true if the process exited silently, and nothing distinguishes a finished job from one that gave up. */
     boolean endedUnobserved() {
         return endedByItself() && trouble == null && !tookCommand && !hasServed() && !hasProperties()
                 && lostException().isEmpty();

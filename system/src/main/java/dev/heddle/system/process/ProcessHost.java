@@ -11,7 +11,7 @@ import dev.heddle.system.cluster.ClusterEnvironment;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** One process of a node, with its life cycle. The node restarts when the process has ended, as a pod does. */
+/** One process of a node, with its life cycle. The node restarts when the process exits, as a pod does. */
 public final class ProcessHost implements NodeProcess {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -24,16 +24,16 @@ public final class ProcessHost implements NodeProcess {
     /** True once the main method has been called. */
     boolean launched;
     private boolean starting = true;
-    /** True once the process has been asked to end. */
+    /** True once the process has been asked to terminate. */
     private boolean signaled;
 
-    /** True once nothing but its shutdown hooks keeps the process from ending. */
+    /** True once nothing but its shutdown hooks keeps the process from exiting. */
     private boolean ending;
 
     private HookState hooks = HookState.WAITING;
     private boolean hadHooks;
 
-    /** The time for which the node's next process has to wait before it starts. */
+    /** The delay before the node's next process starts. */
     long pauseBeforeNextNanos;
 
     /** The progress of the shutdown hooks. */
@@ -59,12 +59,12 @@ public final class ProcessHost implements NodeProcess {
         return cluster;
     }
 
-    /** Returns the client with a name. */
+    /** Returns the client with the given name. */
     public Endpoint client(String name) {
         return world.client(name);
     }
 
-    /** Returns true while the start-up code runs. */
+    /** Returns true while the start-up code is running. */
     public boolean isStarting() {
         return starting;
     }
@@ -75,7 +75,7 @@ public final class ProcessHost implements NodeProcess {
     }
 
     /**
-     * Returns true if the process leaves its group, or was paused during its start, so that start-up timeouts may
+     * Returns true if the process is leaving its group, or was paused during start-up, so that start-up timeouts may
      * expire. In both cases, failures are expected and lead to a restart.
      */
     public boolean isStopping() {
@@ -91,7 +91,7 @@ public final class ProcessHost implements NodeProcess {
         return signaled;
     }
 
-    /** Returns the ports on which the application listens, without those of its actor library. */
+    /** Returns the ports on which the application listens, excluding those used by its actor library. */
     List<Integer> serverPorts() {
         return process.jvm().tcp().portsOf(process.node()).stream().filter(one -> !plugin.usesPort(one)).toList();
     }
@@ -161,7 +161,7 @@ public final class ProcessHost implements NodeProcess {
         });
     }
 
-    /** Runs an action of the environment after some simulated time, unless the node has crashed by then. */
+    /** Runs an environment action after a simulated delay, unless the node has crashed by then. */
     public void later(String name, long nanos, Runnable action) {
         world.port().arm(new EnvironmentTimer(process.node(), name, world.nowNanos() + nanos, action));
     }

@@ -22,21 +22,21 @@ public interface ProcessPlugin {
         return false;
     }
 
-    /** Returns true while the process leaves its group, so that failures are expected and lead to a restart. */
+    /** Returns true while the process is leaving its group, so that failures are expected and lead to a restart. */
     default boolean isLeaving() {
         return false;
     }
 
     /**
-     * Returns true if the library has ended, and the process with it.
+     * Returns true if the library has terminated, and the process with it.
      *
-     * @param idle true if the process was asked to end, or has no threads left that keep a JVM alive
+     * @param idle true if the process was asked to terminate, or has no threads left that keep a JVM alive
      */
     default boolean hasEnded(boolean idle) {
         return false;
     }
 
-    /** Begins an orderly shutdown. Returns false if there is nothing to shut down. */
+    /** Starts an orderly shutdown. Returns false if there is nothing to shut down. */
     default boolean shutDown() {
         return false;
     }
@@ -44,7 +44,7 @@ public interface ProcessPlugin {
     /** Called after the process has ended. */
     default void crashed() {}
 
-    /** Returns true if the start-up code has named an actor that gets all commands. */
+    /** Returns true if the start-up code has named an actor that receives all commands. */
     default boolean hasEntry() {
         return false;
     }
@@ -57,7 +57,7 @@ public interface ProcessPlugin {
     /**
      * Passes a command to an actor. Returns false if that actor does not exist yet.
      *
-     * @param arriving true if the command has arrived in this step, and false if it has waited
+     * @param arriving true if the command arrived in this step, and false if it was queued
      */
     default boolean deliver(ArrivedCommand command, boolean arriving) {
         return false;
@@ -67,7 +67,7 @@ public interface ProcessPlugin {
         return ProcessView.EMPTY;
     }
 
-    /** Returns true if the actor with this state waits in the middle of a handler. */
+    /** Returns true if the actor with this state is blocked in the middle of a handler. */
     default boolean isInHandler(Object state) {
         return false;
     }

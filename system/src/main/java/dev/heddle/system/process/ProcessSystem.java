@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /** A system under test in which each node is a process that runs the application's start-up code. */
 public final class ProcessSystem extends ScenarioSystem {
     /**
-     * The longest time that a JVM needs to reach the main method. Each start draws its own time, so that the periodic
-     * timers of different nodes do not fire at the same moment.
+     * The maximum time that a JVM needs to reach the main method. Each start uses a new random delay, so that the
+     * periodic timers of different nodes do not fire at the same moment.
      */
     private static final int MAX_START_MICROS = 1_000_000;
 
@@ -43,7 +43,7 @@ public final class ProcessSystem extends ScenarioSystem {
     private ClusterEnvironment cluster;
     private Sessions sessions;
 
-    /** The time for which the next process of each node has to wait. */
+    /** The delay before each node's next process starts. */
     private final long[] pauseNanos;
 
     /** @param installations the classpaths of each node */
@@ -130,7 +130,7 @@ public final class ProcessSystem extends ScenarioSystem {
 
     @Override
     protected void stopNode(Node node) {
-        // There is no host if a service has failed to start.
+        // There is no host if a service failed to start.
         if (hosts[node.index()] != null) {
             observe(() -> starts.add(hosts[node.index()]));
             hosts[node.index()].plugin.crashed();
@@ -142,7 +142,7 @@ public final class ProcessSystem extends ScenarioSystem {
 
     @Override
     protected Message message(Endpoint client, Node node, String text, int operation) {
-        // Parse the text now, so that an invalid command is refused even if the node is down.
+        // Parse the text now, so that an invalid command is rejected even if the node is down.
         if (!node.isClient()) {
             contents(text, definition.clientCommands().nobody());
         }

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The servers of a system. As in a real deployment, they run before the application starts for the first time. */
+/**
+ * The servers of a system. As in a real deployment, they are running before the application starts for the first time.
+ */
 final class Servers {
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -19,7 +21,7 @@ final class Servers {
     private final Definition scenario;
     private final World world;
     private final TcpNetwork tcp;
-    /** The servers that have not been ready in this execution. */
+    /** The servers that have not yet become ready in this execution. */
     private final List<Node> starting = new ArrayList<>();
 
     Servers(Definition scenario, World world, TcpNetwork tcp) {
@@ -39,7 +41,7 @@ final class Servers {
         world.nodes().stream().filter(node -> node.isServer() && !node.isClient()).forEach(starting::add);
     }
 
-    /** Returns true once each server has been ready. */
+    /** Returns true once every server has become ready. */
     boolean areReady() {
         starting.removeIf(this::isReady);
         return starting.isEmpty();
@@ -50,7 +52,7 @@ final class Servers {
         return server.up() && (companion == null ? !tcp.portsOf(server).isEmpty() : companion.isReady());
     }
 
-    /** Starts a server at once, and any other process when all servers are ready. */
+    /** Starts a server immediately, and any other process when all servers are ready. */
     void whenReadyFor(ProcessHost host, Runnable start) {
         if (host.process().node().isServer() || areReady()) {
             start.run();

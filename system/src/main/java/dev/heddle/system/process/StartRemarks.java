@@ -12,23 +12,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The remarks on which nodes of the application have come up in an execution, in each of their versions. */
+/** The remarks that record which application nodes came up in an execution, in each of their versions. */
 final class StartRemarks {
-    /** The processes so far, by the name of their node and version. */
+    /** The processes so far, by node name and version. */
     private final Map<String, List<Life>> lives = new TreeMap<>();
 
-    /** The nodes of which a process has {@linkplain ProcessHealth#endedUnobserved ended unobserved}. */
+    /** The nodes on which a process has {@linkplain ProcessHealth#endedUnobserved ended unobserved}. */
     private final Set<String> unobserved = new TreeSet<>();
 
     /** The final state of a {@link ProcessHealth}. */
     private record Life(long nanos, boolean complete, Evidence evidence, Optional<String> problem) {}
 
-    /** The meaning of a life without a problem. */
+    /** The conclusion to draw from a process that showed no problem. */
     private enum Evidence {
         UP, UNPROVEN, KEPT_FROM_CLUSTER
     }
 
-    /** Records a process that crashes now, or that runs at the end of the execution. */
+    /** Records a process that is crashing, or is still running at the end of the execution. */
     void add(ProcessHost host) {
         Node node = host.process().node();
         if (!node.isServer()) {
@@ -57,7 +57,7 @@ final class StartRemarks {
     private static Optional<Remark> remark(String name, List<Life> lives) {
         List<Life> failed = lives.stream().filter(life -> life.problem.isPresent()).toList();
         long longestNanos = failed.stream().mapToLong(Life::nanos).max().orElse(-1);
-        // A young process may still fail like an older one.
+        // A recently started process may still fail as an older one did.
         if (lives.stream().anyMatch(life -> life.problem.isEmpty() && life.evidence == Evidence.UP
                 && (life.complete || life.nanos > longestNanos))) {
             return Optional.of(new Remark(Remark.Topic.CAME_UP, name, ""));

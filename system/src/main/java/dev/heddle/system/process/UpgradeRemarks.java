@@ -7,7 +7,7 @@ import dev.heddle.harness.strategy.Rollout;
 import dev.heddle.harness.world.World;
 import dev.heddle.system.definition.Definition;
 
-/** The remarks by which the result of a search names the stages of an upgrade that no execution has reached. */
+/** The remarks that let a search result list the upgrade stages that no execution reached. */
 record UpgradeRemarks(World world, Definition scenario) {
     private static final String NOT_BEGUN = "no node was upgraded, so the new version never ran";
     private static final String NOT_COMPLETED =
@@ -42,7 +42,7 @@ record UpgradeRemarks(World world, Definition scenario) {
         return world.nodes().stream().anyMatch(node -> node.version() == version);
     }
 
-    /** Records if a stage was reached. The result shows the warning only if no execution has reached the stage. */
+    /** Records whether a stage was reached. The result shows the warning only if no execution reached the stage. */
     private void recordStage(boolean reached, String warning) {
         world.port().remark(new Remark(reached ? Remark.Topic.SEEN : Remark.Topic.SOUGHT, warning));
     }

@@ -44,7 +44,7 @@ record AcknowledgedCommands(Definition scenario,
         return "an execution with a complete recovery phase, and a reply for which the scenario returns a ReadBack";
     }
 
-    /** An acknowledged command whose effect no query of this round has shown yet. */
+    /** An acknowledged command whose effect no query has confirmed yet in this round. */
     private static final class Unconfirmed {
         ClientEvent command;
         String acknowledgement;
@@ -60,7 +60,7 @@ record AcknowledgedCommands(Definition scenario,
         private final Map<Integer, ClientEvent> commands = new HashMap<>();
         private final List<Unconfirmed> acknowledged = new ArrayList<>();
         private final List<Unconfirmed> unconfirmed = new ArrayList<>();
-        /** True once queries are being sent; the round's workload has ended then. */
+        /** True once queries are being sent; by then the round's workload has ended. */
         private boolean reading;
         private boolean confirmed;
         private int seen;
@@ -88,7 +88,7 @@ record AcknowledgedCommands(Definition scenario,
                     .map(this::violation).orElse(null);
         }
 
-        /** Reads all commands back again, because a fault can destroy what an earlier round has confirmed. */
+        /** Reads all commands back again, because a fault can destroy what an earlier round confirmed. */
         @Override
         public void nextRound(Cluster cluster) {
             unconfirmed(cluster).clear();
@@ -151,7 +151,7 @@ record AcknowledgedCommands(Definition scenario,
             }
         }
 
-        /** Returns the query for a command. That for the call of a session runs on the client's machine. */
+        /** Returns the query for a command. The query for a session's call runs on the client's machine. */
         private Query query(Object query, ClientEvent command) {
             if (command.begins(ClientEvent.Role.CALL)) {
                 return new Query(Workload.PROBER, List.of(scenario.nodes().get(command.node())),
@@ -166,7 +166,9 @@ record AcknowledgedCommands(Definition scenario,
                     .forEach(open -> open.lastAnswer = failure.text());
         }
 
-        /** Returns the nodes for a query. Prefers nodes that accept the command, above all the node that got it. */
+        /**
+         * Returns the nodes for a query. Prefers nodes that accept the command, especially the node that received it.
+         */
         private List<String> receivers(String query, ClientEvent command) {
             Commands all = scenario.commands();
             List<String> nodes = new ArrayList<>(scenario.nodes());

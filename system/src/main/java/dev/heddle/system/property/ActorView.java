@@ -18,7 +18,7 @@ import java.util.function.Function;
  *
  * @param actor the node's actor
  * @param state the state that the scenario reads from it; by default the actor itself
- * @param starts the number of starts of the node
+ * @param starts the number of times the node has started
  */
 public record ActorView(Object actor, Object state, int starts) implements NodeView {
     /** Wraps a state in a view, unless the state is already a view. */
@@ -57,7 +57,7 @@ public record ActorView(Object actor, Object state, int starts) implements NodeV
     public void fields(BiConsumer<String, Object> field) {
         if (hasFields()) {
             ObjectText.fields(state, state == actor && !isValue(), (name, value) -> {
-                // Each actor has its own address in this field.
+                // Each actor stores its own address in this field.
                 if (state != actor || !name.equals("self") || value == null
                         || !value.getClass().getName().endsWith("Ref")) {
                     field.accept(name, value);

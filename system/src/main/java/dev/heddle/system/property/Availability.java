@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The invariant of {@link Property#staysAvailable}.
+ * The invariant behind {@link Property#staysAvailable}.
  *
  * @param serves accepts the replies that count
  */
@@ -48,15 +48,15 @@ record Availability(Definition scenario, Duration limit,
     }
 
     private final class AvailabilityMonitor implements RecoveryPhaseMonitor {
-        /** The first command with each text. */
+        /** The first command sent with each distinct text. */
         private final Map<String, ClientEvent> commands = new LinkedHashMap<>();
-        /** The commands of which no repetition has been answered in the recovery phase of this round. */
+        /** The commands for which no retry has been answered in this round's recovery phase. */
         private final Map<String, ClientEvent> unconfirmed = new LinkedHashMap<>();
-        /** The texts of these repetitions, by operation. */
+        /** The command text of each retry, by operation. */
         private final Map<Integer, String> repetitions = new HashMap<>();
         /** The time at which each singleton was last seen running. */
         private final Map<String, Long> singletons = new TreeMap<>();
-        /** The last reply that did not count, by the text of the repeated command. */
+        /** The last reply that did not count, by the text of the retried command. */
         private final Map<String, String> errors = new HashMap<>();
 
         private final RecoveryPhaseMonitor reader =
@@ -67,7 +67,7 @@ record Availability(Definition scenario, Duration limit,
         private boolean repeating;
         private int seen;
 
-        /** Checks the singletons once in each second. */
+        /** Checks the singletons once per second. */
         @Override
         public Violation afterStep(Cluster cluster, int acted) {
             long now = cluster.nowNanos();
@@ -89,7 +89,9 @@ record Availability(Definition scenario, Duration limit,
                     .orElse(null);
         }
 
-        /** Returns true if most nodes are members that reach each other, and no other running node reaches them. */
+        /**
+         * Returns true if a majority of nodes are mutually reachable members, and no other running node can reach them.
+         */
         private boolean hasHealthyMajority(Cluster cluster, List<ProcessView> views) {
             int[] members = IntStream.range(0, cluster.size()).filter(scenario::canBeMember).toArray();
             int[] running = IntStream.of(members).filter(node -> views.get(node) != null).toArray();
@@ -110,7 +112,7 @@ record Availability(Definition scenario, Duration limit,
                 if (event instanceof ClientEvent.Answered answer) {
                     answered(repetitions.get(answer.operation()), answer);
                 } else if (event.begins(ClientEvent.Role.CALL)) {
-                    // A session is repeated as a whole, because its calls depend on each other.
+                    // A session is retried as a whole, because its calls depend on each other.
                     continue;
                 } else if (repeating) {
                     repetitions.put(event.operation(), event.text());
@@ -126,7 +128,7 @@ record Availability(Definition scenario, Duration limit,
             return scenario.clientCommands().calls().get(event.text()) instanceof SessionCalls.Query;
         }
 
-        /** @param command the text of a repetition, or null if the reply belongs to another command */
+        /** @param command the text of a retried command, or null if the reply belongs to another command */
         private void answered(String command, ClientEvent.Answered answer) {
             if (command != null && serves.test(answer)) {
                 unconfirmed.remove(command);
@@ -158,7 +160,7 @@ record Availability(Definition scenario, Duration limit,
             List<Query> queries = unconfirmed(cluster).stream().map(command -> new Query(command.client(),
                     scenario.receiversLike(command), command.text())).toList();
             repeating = true;
-            // A repetition could restore a lost write, so all acknowledged commands are read back first.
+            // A retry could restore a lost write, so all acknowledged commands are read back first.
             List<Query> reads = reader == null ? List.of() : reader.queries(cluster);
             return reads.isEmpty() ? queries : reads;
         }

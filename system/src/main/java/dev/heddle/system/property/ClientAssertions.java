@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The invariant that no session of a client fails an assertion, or throws without a fault. */
+/** The invariant that no client session fails an assertion, or throws in the absence of a fault. */
 record ClientAssertions() implements Invariant {
     @Override
     public String id() {
@@ -33,7 +33,7 @@ record ClientAssertions() implements Invariant {
     private static final class SessionMonitor implements EventMonitor {
         /** For each client, the number of its open sessions minus the number of those that have ended. */
         private final Map<String, Integer> excess = new TreeMap<>();
-        /** The operations that are counted. The sessions of a recovery phase are queries of other properties. */
+        /** The operations that are counted. Sessions in a recovery phase are queries issued by other properties. */
         private final BitSet counted = new BitSet();
         private int seen;
         private boolean completed;

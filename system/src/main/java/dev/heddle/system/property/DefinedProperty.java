@@ -6,7 +6,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.system.definition.Definition;
 import java.time.Duration;
 
-/** A property as the invariant that it becomes in a scenario. */
+/** A property, represented by the invariant that it creates for a scenario. */
 @FunctionalInterface
 public interface DefinedProperty extends Property {
 
@@ -16,7 +16,7 @@ public interface DefinedProperty extends Property {
         return (DefinedProperty) scenario -> invariant;
     }
 
-    /** Returns a property with a deadline, for which executions get a recovery phase. */
+    /** Returns a property with a deadline, which adds a recovery phase to executions. */
     static Property within(Duration deadline, DefinedProperty property) {
         return new PropertySpec.Within(deadline, property);
     }

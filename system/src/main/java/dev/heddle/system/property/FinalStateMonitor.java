@@ -23,7 +23,7 @@ public final class FinalStateMonitor implements RecoveryPhaseMonitor {
     private boolean tested;
 
     /**
-     * @param fresh returns the property with a new memory
+     * @param fresh returns the property with fresh monitor state
      * @param remembers true to evaluate the property after each step, too, so that it can remember earlier states
      */
     public FinalStateMonitor(String id, Definition scenario, Supplier<Predicate<States>> fresh, boolean remembers) {
@@ -48,7 +48,7 @@ public final class FinalStateMonitor implements RecoveryPhaseMonitor {
         return isOwedBy(cluster) && !holds(cluster);
     }
 
-    /** Evaluates the property without building the violation's text, which is slow. */
+    /** Evaluates the property without building the violation message, which is slow. */
     private boolean holds(Cluster cluster) {
         try {
             return property.test(states(cluster));

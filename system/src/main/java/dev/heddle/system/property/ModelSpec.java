@@ -8,7 +8,7 @@ import dev.heddle.system.definition.Definition;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A {@link SequentialModel} as a specification of the engine, which knows commands only as text. */
+/** An adapter from a {@link SequentialModel} to a specification for the engine, which sees commands only as text. */
 final class ModelSpec<S> implements SequentialSpec<S> {
     /** The size of the cache of parsed commands. Searches apply the same few commands repeatedly. */
     private static final int MAX_KNOWN = 1_000;

@@ -13,13 +13,13 @@ public final class NodeDownException extends RuntimeException {
         this(List.of(node), "the actor of " + node + " has stopped");
     }
 
-    /** @param detail the text of the violation if the state is still unavailable after the recovery phase */
+    /** @param detail the violation message if the state is still unavailable after the recovery phase */
     public NodeDownException(List<String> nodes, String detail) {
         super(detail, null, false, false);
         this.nodes = nodes;
     }
 
-    /** Returns true if all nodes run, but the data are missing or locked. */
+    /** Returns true if all nodes are running, but the data is missing or locked. */
     boolean isOfData() {
         return nodes.isEmpty();
     }

@@ -3,7 +3,7 @@ package dev.heddle.system.property;
 import dev.heddle.harness.invariant.NodeView;
 import java.util.List;
 
-/** The state of a process, as far as its plug-in shows it. */
+/** The state of a process, as exposed by its plug-in. */
 public interface ProcessView extends NodeView {
 
     /** The view of a process without a plug-in. */
@@ -14,7 +14,7 @@ public interface ProcessView extends NodeView {
         return List.of();
     }
 
-    /** Returns the names of the running tasks of which the whole system should always run one. */
+    /** Returns the names of the running tasks that should always have one instance across the whole system. */
     default List<String> singletons() {
         return List.of();
     }

@@ -38,11 +38,11 @@ import java.util.stream.Stream;
 public final class ReadStates implements States {
     private static final ReadValue CLIENTS = ReadValue.of(Clause.of("clients"), "");
     private static final Pattern LABEL_END = Pattern.compile("[ .]");
-    /** The number of most recent answers that a violation shows. */
+    /** The number of most recent replies that a violation shows. */
     private static final int MAX_SHOWN = 3;
-    /** The number of starts in the view of a service, which runs on no node. */
+    /** The start count in the view of a service, which runs on no node. */
     private static final int SERVICE = 0;
-    /** The states of the property that this thread is judging, or null. */
+    /** The states for the property that this thread is evaluating, or null. */
     private static final ThreadLocal<ReadStates> JUDGED = new ThreadLocal<>();
 
     private final Cluster cluster;
@@ -51,16 +51,16 @@ public final class ReadStates implements States {
     private final Map<ReadValue, Object> read = new LinkedHashMap<>();
     /** The nodes and servers that the property has asked for by name. A violation blames them. */
     private final Set<String> named = new LinkedHashSet<>();
-    /** The memory of a property that has one, or null. */
+    /** The property's monitor state, or null if it has none. */
     private Object memory;
     private boolean betweenHandlers;
     private Subjects subjects;
-    /** The property's own text for its violation, or null. */
+    /** The property's custom violation message, or null. */
     private Clause detail;
-    /** True if the evaluation has stopped at an actor that waits in a handler. */
+    /** True if evaluation stopped at an actor that is blocked in a handler. */
     boolean metHandler;
 
-    /** False if the property has said that it had nothing to check. */
+    /** False if the property reported that it had nothing to check. */
     boolean tested = true;
 
     ReadStates(Cluster cluster, Definition scenario) {
@@ -70,14 +70,15 @@ public final class ReadStates implements States {
     }
 
     /**
-     * Treats an actor that waits in the middle of a handler like a node that is down: reading it stops the evaluation.
+     * Treats an actor that is blocked in the middle of a handler like a node that is down: reading it stops the
+     * evaluation.
      */
     ReadStates onlyBetweenHandlers() {
         betweenHandlers = true;
         return this;
     }
 
-    /** Records the classes whose actors or answers the property looks for. */
+    /** Records the actor and reply classes that the property looks for. */
     ReadStates noting(Subjects sought) {
         subjects = sought;
         return this;
@@ -112,9 +113,9 @@ public final class ReadStates implements States {
             throw HookError.wrong("a property", "reads the service " + service + ", which is not a part of the"
                     + " scenario; pass it to uses(…), and keep it in a local variable, not in a static field");
         }
-        // The queries that make up the state would only repeat it.
+        // Recording the queries that build the state would only duplicate it.
         S state = recordingIn(null, service::state);
-        // A server's node has the first label of its host name.
+        // A server's node is named after the first label of its host name.
         String node = LABEL_END.split(service.toString(), 2)[0];
         readNamed(ReadValue.of(Clause.value(service), node), new ActorView(state, state, SERVICE));
         return state;
@@ -179,7 +180,7 @@ public final class ReadStates implements States {
         return subjects == null ? found : subjects.found(subject, found, absenceCounts, cluster);
     }
 
-    /** Returns a list that can be counted even if its elements cannot be read. */
+    /** Returns a list whose size is available even if its elements cannot be read. */
     private static <T> List<T> lazily(Class<T> type, List<Supplier<Object>> found) {
         return new AbstractList<>() {
             @Override
@@ -194,7 +195,7 @@ public final class ReadStates implements States {
         };
     }
 
-    /** Returns the translation for an object of a program with its own classpath, or null for other objects. */
+    /** Returns the translation for an object from a program with its own classpath, or null for other objects. */
     private Translation translation(Object object) {
         return object == null ? null : scenario.translation(object.getClass().getClassLoader());
     }
@@ -211,12 +212,12 @@ public final class ReadStates implements States {
         }
     }
 
-    /** Records a limit of the check, which the result of the search shows. */
+    /** Records a limitation of the check, to be shown in the search result. */
     public void notCovered(String text) {
         cluster.remark(new Remark(Remark.Topic.SOUGHT, text));
     }
 
-    /** Returns the views of the running processes that can be members of a cluster, by the names of their nodes. */
+    /** Returns the views of the running processes that can be cluster members, by node name. */
     public <V extends ProcessView> Map<String, V> members(Class<V> type) {
         Map<String, V> views = new LinkedHashMap<>();
         for (int node = 0; node < nodes.size(); node++) {
@@ -227,7 +228,7 @@ public final class ReadStates implements States {
         return views;
     }
 
-    /** Records a value for the text of a violation, and returns it. */
+    /** Records a value for the violation message, and returns it. */
     public <T> T read(Clause name, T value) {
         return read(ReadValue.of(name, ""), value);
     }
@@ -238,20 +239,20 @@ public final class ReadStates implements States {
     }
 
     /**
-     * Returns a value, and records it only if the property has read nothing before. Earlier readings may imply the
+     * Returns a value, and records it only if the property has read nothing yet. Earlier reads may imply the
      * value.
      */
     public <T> T readIfFirst(Clause name, T value) {
         return read.isEmpty() ? read(name, value) : value;
     }
 
-    /** Records the result of a query that a property has sent directly to a service, and returns it. */
+    /** Records the result of a query that a property sent directly to a service, and returns it. */
     public static <T> T queried(Clause name, T result) {
         ReadStates states = JUDGED.get();
         return states == null ? result : states.read(name, result);
     }
 
-    /** Evaluates a property, and records its {@linkplain #queried queries} for the text of a violation. */
+    /** Evaluates a property, and records its {@linkplain #queried queries} for the violation message. */
     boolean satisfies(Predicate<States> property) {
         return recordingIn(this, () -> property.test(this));
     }
@@ -267,10 +268,10 @@ public final class ReadStates implements States {
     }
 
     /**
-     * Records the result of a ready-made property, and returns true if that property holds.
+     * Records the result of a built-in property, and returns true if that property holds.
      *
      * @param hasSubject false if there was nothing to check
-     * @param wrong the text of a violation, which replaces the values that were read
+     * @param wrong the violation message, which replaces the values that were read
      */
     public boolean verdict(boolean hasSubject, Optional<Clause> wrong) {
         tested = hasSubject;
@@ -337,14 +338,14 @@ public final class ReadStates implements States {
         try {
             return !property.test(this);
         } catch (RuntimeException unread) {
-            // A property for the end may fail on an earlier state. The values that were read up to then are valid.
+            // A final-state property may throw on an earlier state. The values read up to that point are still valid.
             return false;
         }
     }
 
     /**
-     * Returns the values that have been read, with each field of an actor on its own. Rendering an actor is slow, and
-     * most steps of a cluster are Akka's own. So actors are left out after such a step, unless it is the last.
+     * Returns the values that have been read, with each actor field listed separately. Rendering an actor is slow, and
+     * most cluster steps are internal to Akka, so actors are omitted after such a step, unless it is the last.
      */
     Map<ReadValue, String> readings(boolean lastStep) {
         if (!lastStep && !cluster.ranApplication()) {

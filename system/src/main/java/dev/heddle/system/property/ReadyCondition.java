@@ -6,7 +6,7 @@ import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.system.definition.Definition;
 import java.util.function.Predicate;
 
-/** The condition of {@link Scenario#readyWhen} in one execution. It is false while a node that it reads is down. */
+/** The {@link Scenario#readyWhen} condition for one execution. It is false while a node that it reads is down. */
 public record ReadyCondition(Definition scenario) implements Predicate<Cluster> {
     @Override
     public boolean test(Cluster cluster) {

@@ -9,7 +9,9 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.system.definition.Definition;
 import java.util.function.Predicate;
 
-/** A situation of {@link Scenario#sometimes}. It is evaluated at the same times as a {@code never} property. */
+/**
+ * A condition declared with {@link Scenario#sometimes}. It is evaluated at the same times as a {@code never} property.
+ */
 record Situation(String id, Definition scenario, Predicate<States> condition) implements Invariant {
 
     @Override

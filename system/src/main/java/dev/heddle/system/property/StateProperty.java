@@ -41,7 +41,9 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
         private boolean judged;
         private long steps;
 
-        /** The number of the latest steps after which an actor was in a handler, or a table could not be read. */
+        /**
+         * The number of consecutive recent steps after which an actor was in a handler or a table could not be read.
+         */
         private long blockedSteps;
 
         @Override

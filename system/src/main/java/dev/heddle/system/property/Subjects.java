@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The actors and answers that a property has looked for in one execution. A property that has found none of them has
- * held trivially, unless it is about their absence.
+ * The actors and replies that a property has looked for in one execution. A property that finds none of them holds
+ * trivially, unless it is about their absence.
  */
 final class Subjects {
     private final String property;
@@ -33,7 +33,7 @@ final class Subjects {
     /**
      * Records the result of a lookup, and returns the list for the property.
      *
-     * @param absenceCounts true if asking whether the list is empty is a check
+     * @param absenceCounts true if asking whether the list is empty counts as a check
      */
     <T> List<T> found(Subject subject, List<T> found, boolean absenceCounts, Cluster cluster) {
         boolean any = !found.isEmpty();
@@ -50,7 +50,7 @@ final class Subjects {
         return any || !absenceCounts ? found : new Absent<>(subject);
     }
 
-    /** Returns false if the property has only looked for actors or answers that did not exist. */
+    /** Returns false if the property looked only for actors or replies that did not exist. */
     boolean wereFound() {
         return seen.isEmpty() || seen.containsValue(true) || checksAbsence();
     }
@@ -60,10 +60,10 @@ final class Subjects {
     }
 
     /**
-     * Tells a claim of absence from a guard, as in {@code list.isEmpty() || list.get(0).isSound()}. Evaluates the
-     * property as if its empty lists had contents: only a guarded check goes on to read them.
+     * Distinguishes an assertion of absence from a guard, as in {@code list.isEmpty() || list.get(0).isSound()}.
+     * Evaluates the property as if its empty lists were non-empty: only a guarded check goes on to read them.
      *
-     * @param evaluation must not change the property's memory
+     * @param evaluation must not change the property's monitor state
      */
     void detectGuard(Runnable evaluation) {
         if (checksAbsence() && !seen.containsValue(true)) {
@@ -71,14 +71,14 @@ final class Subjects {
             try {
                 evaluation.run();
             } catch (RuntimeException | AssertionError ignored) {
-                // The result for a pretended state means nothing.
+                // The result for a hypothetical state is meaningless.
             } finally {
                 pretending = false;
             }
         }
     }
 
-    /** A result that claims to have contents, and notices if the property reads them. */
+    /** A result that pretends to have elements, and detects whether the property reads them. */
     private final class Pretended<T> extends AbstractList<T> {
         private final Subject subject;
 
@@ -110,7 +110,7 @@ final class Subjects {
         }
     }
 
-    /** An empty result, which notices if the property asks whether it is empty. */
+    /** An empty result that detects whether the property tests it for emptiness. */
     @SuppressWarnings("serial")
     private final class Absent<T> extends ArrayList<T> {
         private final Subject subject;

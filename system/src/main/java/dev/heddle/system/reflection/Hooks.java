@@ -29,7 +29,7 @@ public final class Hooks {
         return result;
     }
 
-    /** Ends the run with an exception that a future would swallow, unless a fault has caused the exception. */
+    /** Ends the run with an exception that a future would swallow, unless a fault caused it. */
     public static void failUnlessInjected(String hook, Throwable thrown) {
         if (!(thrown instanceof InjectedException || thrown instanceof ProcessEnded)) {
             SimulatedProcess.current().jvm()

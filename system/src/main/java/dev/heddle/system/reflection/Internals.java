@@ -54,7 +54,7 @@ public final class Internals {
         }
     }
 
-    /** Calls a method, and passes on its exceptions as they are. */
+    /** Calls a method, and rethrows its exceptions unchanged. */
     public static Object call(Method method, Object receiver, Object[] arguments) throws Throwable {
         try {
             method.setAccessible(true);

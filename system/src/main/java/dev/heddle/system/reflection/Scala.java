@@ -6,19 +6,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Reflective access to the values of Scala. The application brings its own version of Scala, or none. */
+/** Reflective access to Scala values. The application supplies its own Scala version, if any. */
 public final class Scala {
 
     private static final String FUTURE = "scala.concurrent.Future";
 
     private Scala() {}
 
-    /** Returns true if a class is, extends or implements the class with a name. */
+    /** Returns true if a class is, extends or implements the named class. */
     public static boolean isA(Class<?> type, String name) {
         return ScalaParts.implementing(type, name) != null;
     }
 
-    /** Calls a public method, whose parameters are all of the type {@code Object}. */
+    /** Calls a public method whose parameters are all of type {@code Object}. */
     public static Object call(Object receiver, String method, Object... arguments) {
         Class<?>[] parameters = Collections.nCopies(arguments.length, Object.class).toArray(Class<?>[]::new);
         return call(receiver, method, parameters, arguments);
@@ -58,7 +58,7 @@ public final class Scala {
         return elements;
     }
 
-    /** Loads a class of Scala's library with the loader of {@code type}. */
+    /** Loads a Scala library class with the loader of {@code type}. */
     public static Class<?> beside(Class<?> type, String name) {
         try {
             return Class.forName(name, false, type.getClassLoader());
@@ -71,7 +71,9 @@ public final class Scala {
         return isA(value.getClass(), FUTURE);
     }
 
-    /** Returns a future that completes like another once a stage has completed, or fails if the stage fails. */
+    /**
+     * Returns a future that completes with another future's result once a stage completes, or fails if the stage fails.
+     */
     public static Object after(CompletionStage<Void> stage, Object future) {
         Object promise = call(companion(beside(future.getClass(), "scala.concurrent.Promise")), "apply");
         stage.whenComplete((none, failure) -> {

@@ -4,7 +4,7 @@ import dev.heddle.api.experimental.Disk;
 import dev.heddle.harness.disk.NodeDisk;
 import java.util.List;
 
-/** The disk of a node, as the API shows it. */
+/** A node's disk, as exposed by the API. */
 public record NodeStorage(NodeDisk disk) implements Disk {
 
     @Override

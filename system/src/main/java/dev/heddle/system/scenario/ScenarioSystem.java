@@ -96,7 +96,7 @@ public abstract class ScenarioSystem implements TargetSystem {
         return message(client, node, text, operation);
     }
 
-    /** Returns the message for a client's command, see {@link #command}. */
+    /** Returns the message for a client's command; see {@link #command}. */
     protected abstract Message message(Endpoint client, Node node, String text, int operation);
 
     /** Returns the contents of the message for a command's text. */
@@ -104,7 +104,7 @@ public abstract class ScenarioSystem implements TargetSystem {
         return Hooks.required("Commands.message(\"" + text + "\")", () -> commands.message(text, client));
     }
 
-    /** Returns the path of the actor that gets a command, see {@link Commands#receiver}. */
+    /** Returns the path of the actor that receives a command; see {@link Commands#receiver}. */
     protected final String receiver(String text) {
         return Hooks.required("Commands.receiver(\"" + text + "\")", () -> commands.receiver(text));
     }

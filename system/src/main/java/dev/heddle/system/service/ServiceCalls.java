@@ -36,7 +36,7 @@ public final class ServiceCalls implements ServiceContext {
         jvm.attach(this);
     }
 
-    /** Starts a service, unless it has started in this execution. */
+    /** Starts a service, unless it has already started in this execution. */
     public void start(Service<?> service) {
         if (!started.contains(service)) {
             started.add(service);
@@ -131,7 +131,7 @@ public final class ServiceCalls implements ServiceContext {
         cleanups.remove(node);
     }
 
-    /** Forgets the last execution. */
+    /** Clears the state of the previous execution. */
     public void reset() {
         started.clear();
         servers.clear();

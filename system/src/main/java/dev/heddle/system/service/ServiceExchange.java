@@ -6,7 +6,7 @@ import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.function.Consumer;
 
-/** A message between a node and an external service: a reply on its way, or a request to a database. */
+/** A message between a node and an external service: a reply in transit, or a request to a database. */
 public final class ServiceExchange extends Task {
     private final SimulatedProcess process;
     private final String text;

@@ -1,2 +1,2 @@
-/** Calls from a node to simulated services, as events of the engine. */
+/** Calls from a node to simulated services, as engine events. */
 package dev.heddle.system.service;

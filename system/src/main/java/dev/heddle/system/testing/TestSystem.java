@@ -53,7 +53,7 @@ final class TestSystem implements TargetSystem {
     private final StaticState initial = new StaticState(Region.ofBuild());
     private final SimulatedJvm jvm;
 
-    /** The exceptions that have been noted in this execution. */
+    /** The exceptions recorded in this execution. */
     private final List<Throwable> thrown = new ArrayList<>();
     private SimulatedProcess process;
     private TestProgress progress;
@@ -63,7 +63,7 @@ final class TestSystem implements TargetSystem {
     /** The number of results before the running test. */
     private int finished;
 
-    /** The step and the time at which the running test began. */
+    /** The step and the time at which the running test started. */
     private long sinceStep;
     private long sinceNanos;
 
@@ -87,7 +87,7 @@ final class TestSystem implements TargetSystem {
     @Override
     public void start(Node node) {
         progress = program.begin(world.history()::steps);
-        // A search learns of a fault later than its replay, and both must reach the same verdict.
+        // A search learns of a fault later than its replay does, and both must reach the same verdict.
         if (!world.network().impairments().onLoopback().stream().allMatch(Impairment::isOrdinary)) {
             world.port().expectFaults();
         }
@@ -144,7 +144,7 @@ final class TestSystem implements TargetSystem {
         }
     }
 
-    /** Notes the first catch of an exception. A framework reports a failure much later, after cleaning up. */
+    /** Records an exception when it is first caught. A framework reports a failure much later, after cleaning up. */
     private void noteFailure(Throwable failure) {
         if (world.log().notes().areWanted() && thrown.stream().noneMatch(known -> known == failure)) {
             thrown.add(failure);
@@ -197,7 +197,7 @@ final class TestSystem implements TargetSystem {
                 this::checkTimeLimit);
     }
 
-    /** Interrupts a test that hangs, so that the next can run. Ends the execution if that has not helped. */
+    /** Interrupts a hanging test so that the next one can run. Ends the execution if that does not help. */
     private void checkTimeLimit() {
         if (world.nowNanos() - sinceNanos < TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES)) {
             armTimeLimit();

@@ -9,14 +9,14 @@ import dev.heddle.jvm.SimulatedProcess;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** The target that runs some tests. */
+/** The target that runs a set of tests. */
 public final class TestTarget implements Target {
     private final TestProgram program;
     private final String focus;
     private final BiConsumer<SimulatedProcess, TestProgram> plugin;
 
     /**
-     * @param focus the test whose failure is a violation and whose end ends the execution; empty for none
+     * @param focus the test whose failure is a violation and whose completion ends the execution; empty for none
      * @param plugin is called for each new process
      */
     public TestTarget(TestProgram program, String focus, BiConsumer<SimulatedProcess, TestProgram> plugin) {

@@ -32,7 +32,7 @@ final class CommandTree implements Runnable {
         "  heddle init",
         "      Write a first scenario for the application in this directory.",
         ""};
-    /** The subcommands by their names, in the order of the help. */
+    /** The subcommands by name, in the order that the help lists them. */
     private static final Map<String, Supplier<Object>> COMMANDS = new LinkedHashMap<>();
 
     static {
@@ -64,7 +64,7 @@ final class CommandTree implements Runnable {
     /** Runs a command line, and returns its exit code. */
     static int execute(Environment environment, Output output, String... arguments) {
         CommandLine root = new CommandLine(new CommandTree(environment, output));
-        // Reading the annotations of all commands takes a tenth of the time of a replay.
+        // Reading the annotations of all commands takes a tenth of a replay's run time.
         if (arguments.length > 0 && COMMANDS.containsKey(arguments[0]) && !arguments[0].equals(COMPLETION)) {
             root.addSubcommand(arguments[0], COMMANDS.get(arguments[0]).get());
         } else {

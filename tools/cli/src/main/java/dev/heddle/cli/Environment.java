@@ -26,10 +26,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The environment of the commands, which tests can replace.
+ * The environment that commands run in, which tests can replace.
  *
  * @param freshJvm starts this program in another process
- * @param seed the seed of a search for which the user gives none
+ * @param seed the search seed to use if the user specifies none
  */
 record Environment(
         InputStream in,
@@ -56,7 +56,7 @@ record Environment(
                 interrupts, shown, seed);
     }
 
-    /** Returns this environment with a status in its standard error, which begins after a delay. */
+    /** Returns this environment with status logging to standard error, starting after a delay. */
     Environment loggingStatus(Duration delay) {
         StatusDisplay logged = new StatusLog(line -> err.println(Launch.PROGRESS + line), delay, StatusLog.INTERVAL);
         return new Environment(in, out, err, catalog, freshJvm, interrupts, logged, seed);
@@ -83,7 +83,7 @@ record Environment(
                 new FreshJvmVerifier(freshJvm, classPath.arguments(), control(), output::remark));
     }
 
-    /** Returns a control that stops a run on Ctrl-C or SIGTERM. */
+    /** Returns a handle that stops a run on Ctrl-C or SIGTERM. */
     RunControl control() {
         return new RunControl() {
             @Override

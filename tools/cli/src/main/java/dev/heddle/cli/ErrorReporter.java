@@ -45,7 +45,7 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
         return unexpected(e);
     }
 
-    /** Reports a target that did something uncontrolled before the run began. */
+    /** Reports uncontrolled behavior in a target before the run started. */
     private int rejected(UncontrolledBehavior uncontrolled) {
         output.remark("rejected: " + uncontrolled.what());
         uncontrolled.details().forEach(output::note);
@@ -54,13 +54,13 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
         return ExitCode.REJECTED;
     }
 
-    /** Reports a call of {@code System.exit} that was not intercepted, such as a reflective call. */
+    /** Reports a call to {@code System.exit} that was not intercepted, such as a reflective call. */
     void exited(Throwable caller) {
         rejected(new UncontrolledBehavior(
                 "the application called System.exit", "remove the call: Heddle runs in the same process", caller));
     }
 
-    /** Reports an unexpected error, which is a defect of Heddle unless the scenario's own code threw it. */
+    /** Reports an unexpected error, which is a bug in Heddle unless the scenario's own code threw it. */
     int unexpected(Throwable e) {
         if (e instanceof HookError) {
             return refused(e.getMessage(), null, e);
@@ -71,7 +71,7 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
         return ExitCode.INTERNAL;
     }
 
-    /** Prints or saves the stack trace of an internal error. Returns one line about the error. */
+    /** Prints or saves the stack trace of an internal error. Returns a one-line summary. */
     String internal(Throwable e) {
         return "internal error: " + oneLine(e.toString()) + "; this is a bug in Heddle; please report it with "
                 + stack(e) + " and the command line: " + Launch.commandLine(output.argumentsWithSeed());

@@ -91,7 +91,7 @@ final class FuzzCommand extends Subcommand {
         }
     }
 
-    /** Returns true if finds are minimized now. With {@code --shard}, {@code merge} minimizes them. */
+    /** Returns true if failures are minimized now. With {@code --shard}, {@code merge} minimizes them. */
     private boolean minimizes() {
         return !settings().get(Settings.NO_MINIMIZE) && !isMergedLater();
     }
@@ -109,7 +109,7 @@ final class FuzzCommand extends Subcommand {
                 .toList();
     }
 
-    /** Prints a failure at once, with the command that replays it: minimizing takes a while. */
+    /** Prints a failure immediately, with the command that replays it, because minimizing takes a while. */
     private void tell(ScenarioFailure find) {
         if (!output().quiet() && find.error() == null) {
             FuzzReport.lines(find).forEach(output()::line);

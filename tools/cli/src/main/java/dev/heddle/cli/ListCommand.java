@@ -40,7 +40,7 @@ final class ListCommand extends Subcommand {
     /**
      * A target's description. The component names are the JSON keys.
      *
-     * @param udpRefused the reason why the target refuses a UDP network, or null
+     * @param udpRefused the reason why the target rejects a UDP network, or null
      */
     private record Entry(
             String name, List<Bug> bugs, List<TargetFactory.Option> options, List<String> invariants,

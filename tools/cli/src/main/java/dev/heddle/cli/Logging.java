@@ -10,7 +10,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
 /**
- * Configures logging: warnings to standard error; with {@code --debug} everything.
+ * Configures logging: warnings to standard error; with {@code --debug}, everything.
  *
  * <p>It is code rather than XML, as parsing XML would delay every start.
  */

@@ -32,7 +32,7 @@ public final class Main {
         if (!Arrays.asList(arguments).contains("--quiet")) {
             environment = withStatus(environment, Arrays.asList(arguments).contains("--json"));
         }
-        // Actors may print, but standard output belongs to the result, which may be one JSON object.
+        // Actors may print, but standard output is reserved for the result, which may be one JSON object.
         PrintStream actors = unclosable(environment.err());
         System.setOut(actors);
         System.setErr(actors);
@@ -40,13 +40,13 @@ public final class Main {
     }
 
     private static Environment withStatus(Environment environment, boolean json) {
-        // The script knows if standard error is a terminal too; a JVM cannot tell.
+        // The script knows whether standard error is a terminal too; a JVM cannot tell.
         if (Environment.hasTerminal() && !Boolean.getBoolean("heddle.noStatus")) {
             return environment.showingStatus();
         } else if (Launch.isInBuild()) {
             return environment.loggingStatus(StatusLog.DELAY);
         }
-        // Scripts read this output, so a brief command adds nothing to it.
+        // Scripts read this output, so a short-running command adds nothing to it.
         return json ? environment : environment.loggingStatus(StatusLog.INTERVAL);
     }
 
@@ -65,7 +65,9 @@ public final class Main {
         }, true);
     }
 
-    /** Runs one command line and ends the process, whatever threads and hooks the application leaves behind. */
+    /**
+     * Runs one command line and exits the process, regardless of any threads and hooks the application leaves behind.
+     */
     static void start(String[] arguments, Environment environment) {
         Interrupts interrupts = environment.interrupts();
         if (!interrupts.install(requested -> halt(environment, requested ? ExitCode.INTERRUPTED : ExitCode.REJECTED))) {

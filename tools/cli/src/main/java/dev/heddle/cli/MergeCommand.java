@@ -87,7 +87,7 @@ final class MergeCommand extends Subcommand {
     private static List<Path> resultFiles(Path directory) {
         try (Stream<Path> all = Files.walk(directory)) {
             List<Path> files = all.sorted().toList();
-            // With --out among the results, a link would redirect what is written.
+            // If --out is among the results, a symbolic link could redirect the output.
             files.stream().filter(file -> !file.equals(directory) && Files.isSymbolicLink(file)).findFirst()
                     .ifPresent(link -> {
                         throw new UsageException(

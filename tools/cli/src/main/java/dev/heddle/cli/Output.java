@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Writes results and messages: with {@code --json} exactly one object to standard output and
- * nothing else; otherwise text for people.
+ * nothing else; otherwise human-readable text.
  */
 final class Output {
     private final PrintStream out;
@@ -78,7 +78,7 @@ final class Output {
         lines.stream().skip(1).forEach(this::detail);
     }
 
-    /** Prints a paragraph. A build tool gets it at once, although the JSON will repeat it. */
+    /** Prints a paragraph. A build tool receives it immediately, although the JSON will repeat it. */
     void news(List<String> lines) {
         paragraph(lines);
         if (json() && Launch.isInBuild()) {
@@ -113,7 +113,7 @@ final class Output {
         err.println(line);
     }
 
-    /** Prints a note that begins with the name of the program. */
+    /** Prints a note prefixed with the program name. */
     void remark(String message) {
         note("heddle: " + message);
     }

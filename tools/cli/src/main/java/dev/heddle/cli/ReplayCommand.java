@@ -100,7 +100,7 @@ final class ReplayCommand extends Subcommand {
         return deciding.exit();
     }
 
-    /** Returns the member {@code case} for a schedule, or the member {@code message} if it cannot be judged. */
+    /** Returns the {@code case} member for a schedule, or the {@code message} member if it cannot be evaluated. */
     private Json testCase(String name) {
         Json json = new Json().put("schedule", name);
         try {
@@ -125,7 +125,7 @@ final class ReplayCommand extends Subcommand {
         } catch (UncontrolledException e) {
             return ReplayVerdict.rejected(file, e.behavior());
         } catch (Throwable e) {
-            // An error in one schedule, such as exhausted memory, does not stop the others.
+            // An error in one schedule, such as running out of memory, does not stop the others.
             return ReplayVerdict.failed(file, ExitCode.INTERNAL, new ErrorReporter(output()).internal(e));
         }
     }
@@ -144,7 +144,7 @@ final class ReplayCommand extends Subcommand {
             Replay.Result result = source.followed(
                     () -> replay.run(resolved.target(), resolved.invariants(), this::writeTrace));
             if (verifying && result.outcome() instanceof Outcome.Rejected end && end.uncontrolled().exceedsLimit()) {
-                // The limit depends on the machine, so it says nothing against the violation.
+                // The limit depends on the machine, so reaching it does not disprove the violation.
                 return ReplayVerdict.failed(file, ExitCode.INTERNAL, end.uncontrolled().what());
             }
             Explanation explanation = noExplanation ? Explanation.NONE : result.explanation(resolved);

@@ -10,8 +10,8 @@ import java.util.TimerTask;
 import java.util.function.LongSupplier;
 
 /**
- * The last lines of a terminal, which show what the program is doing. They are erased before anything else is printed.
- * Thread-safe.
+ * The bottom lines of a terminal, which show what the program is doing. They are erased before anything else is
+ * printed. Thread-safe.
  */
 final class StatusLine extends StatusDisplay {
     /** A line that wraps could not be erased. */
@@ -19,7 +19,7 @@ final class StatusLine extends StatusDisplay {
 
     private final PrintStream terminal;
     private int drawnLines;
-    /** True if other output has begun a line and not ended it. */
+    /** True if other output has left a line unfinished. */
     private boolean withinLine;
 
     /** @param clock returns the time in nanoseconds */
@@ -44,7 +44,7 @@ final class StatusLine extends StatusDisplay {
         erase();
     }
 
-    /** Returns a stream that erases the status before it writes to a stream of the same terminal. */
+    /** Returns a stream that erases the status before it writes to another stream on the same terminal. */
     PrintStream sharedWith(PrintStream stream, Charset charset) {
         return new PrintStream(new OutputStream() {
             @Override
@@ -64,7 +64,7 @@ final class StatusLine extends StatusDisplay {
         }, true, charset);
     }
 
-    /** Replaces the lines on the terminal by the current status. */
+    /** Replaces the lines on the terminal with the current status. */
     synchronized void draw() {
         List<String> lines = lines(WIDTH);
         if (!withinLine && !lines.isEmpty()) {

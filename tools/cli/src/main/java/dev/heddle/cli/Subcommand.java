@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** A command of {@code heddle}. Calling it returns the exit code. */
+/** A {@code heddle} subcommand. Calling it returns the exit code. */
 abstract class Subcommand implements Callable<Integer> {
     @ParentCommand
     private CommandTree root;
@@ -34,14 +34,14 @@ abstract class Subcommand implements Callable<Integer> {
         options = new SettingOptions(Stream.concat(settings.stream(), Stream.of(more)).toList());
     }
 
-    /** Returns the parser of this command, with the options of its fields and of its settings. */
+    /** Returns this command's parser, with options for its fields and settings. */
     final CommandLine parser() {
         CommandLine parser = new CommandLine(this);
         options.addTo(parser.getCommandSpec());
         return parser;
     }
 
-    /** Returns the settings on the command line. */
+    /** Returns the settings given on the command line. */
     final SettingValues settings() {
         if (values == null) {
             options.ignored(System.getenv()).forEach(output()::remark);
@@ -50,7 +50,7 @@ abstract class Subcommand implements Callable<Integer> {
         return values;
     }
 
-    /** Reads a schedule, and applies the invariants on the command line, if any. */
+    /** Reads a schedule, and applies the invariants selected on the command line, if any. */
     final ScheduleFile readSchedule(String name) {
         SearchSettings given = new SearchSettings(settings());
         ScheduleFile file = ScheduleFile.read(name);

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** The end of {@code test}, and of {@code merge} for tests: the summary in words, in files and as JSON. */
+/** The final step of {@code test}, and of {@code merge} for tests: the summary as text, in files and as JSON. */
 final class SuiteConclusion {
     private SuiteConclusion() {}
 
     /**
      * Prints and writes the summary, and returns the exit code.
      *
-     * @param isPart true for one part of a run, which passes even if all its tests are skipped
+     * @param isPart true for one shard of a run, which passes even if all its tests are skipped
      * @param more adds further members to the JSON
      */
     static int print(
@@ -34,7 +34,7 @@ final class SuiteConclusion {
                 : suite.verdicts().isEmpty() && isPart ? "there are no tests in this shard" : suite.summary();
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
         String reason = interrupted ? "" : verdict.reason();
-        // A build shows the message of the JSON.
+        // A build shows the message from the JSON.
         if (!reason.isEmpty() && !Launch.isInBuild()) {
             output.remark(reason);
         }

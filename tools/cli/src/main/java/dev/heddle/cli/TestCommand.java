@@ -31,7 +31,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code heddle test}: runs existing tests in many schedules. */
+/** {@code heddle test}: runs existing tests under many schedules. */
 @Command(name = "test", description = "Run your existing tests in many schedules, and explain those that are flaky.")
 final class TestCommand extends Subcommand {
     @Parameters(
@@ -159,7 +159,7 @@ final class TestCommand extends Subcommand {
         return Launch.replayCommand(file.toString(), arguments);
     }
 
-    /** Prints each verdict, and writes the XML of each class. */
+    /** Prints each verdict, and writes the XML report for each class. */
     private final class Reporter implements SuiteRun.Verdicts {
         @Override
         public void atEnd(Caveats known) {
@@ -182,7 +182,9 @@ final class TestCommand extends Subcommand {
         }
     }
 
-    /** Refuses the name of a test that no class has, because a run that ignored it would seem to have checked it. */
+    /**
+     * Rejects a test name that is not found in any class, because a run that ignored it would seem to have checked it.
+     */
     private static void requireAll(List<TestSelection> classes, List<TestVerdict> verdicts) {
         for (String test : classes.stream().flatMap(selection -> selection.tests().stream()).toList()) {
             if (verdicts.stream().map(TestVerdict::test).noneMatch(name -> name.equals(TestProgress.FIXTURE)

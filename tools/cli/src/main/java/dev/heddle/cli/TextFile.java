@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** Writes files that the user names. */
+/** Writes user-specified files. */
 final class TextFile {
     /** Standard output, which is never opened as a file: that would overwrite earlier output. */
     static final String STANDARD_OUTPUT = "/dev/stdout";

@@ -13,7 +13,7 @@ import picocli.CommandLine;
  * @param command the subcommand that received the argument, or the root command
  */
 record Unmatched(String word, CommandLine command) {
-    /** Returns true if the argument stands where a command belongs. The message then lists all commands. */
+    /** Returns true if the argument appears where a command is expected. The message then lists all commands. */
     boolean isCommand() {
         return command.getParent() == null && !word.startsWith("-");
     }

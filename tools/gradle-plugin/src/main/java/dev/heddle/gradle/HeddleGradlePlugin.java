@@ -17,7 +17,7 @@ import org.gradle.api.tasks.testing.logging.TestLogEvent;
 import org.gradle.api.tasks.testing.logging.TestLogging;
 import org.gradle.testing.jacoco.plugins.JacocoTaskExtension;
 
-/** The plugin {@code dev.heddle}. Its task {@code heddleTest} runs the tests of the task {@code test} in Heddle. */
+/** The {@code dev.heddle} plugin. Its {@code heddleTest} task runs the {@code test} task's tests under Heddle. */
 public final class HeddleGradlePlugin implements Plugin<Project> {
     static final String TASK = "heddleTest";
 
@@ -87,7 +87,7 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
         task.setMaxParallelForks(1);
         task.jvmArgs("-XX:+EnableDynamicAgentLoading", "-XX:-OmitStackTraceInFastThrow");
         if (task.getMaxHeapSize() == null) {
-            // Gradle's 512 MB are meant for one copy of the classes under test, but each worker has its own.
+            // Gradle's 512 MB heap is meant for one copy of the classes under test, but each worker has its own.
             task.setMaxHeapSize("2g");
         }
         if (task.getExtensions().findByName("jacoco") instanceof JacocoTaskExtension coverage) {
@@ -102,7 +102,7 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
         });
     }
 
-    /** Shows the messages of failures, which contain the explanations, and Heddle's progress and summary. */
+    /** Shows failure messages, which contain the explanations, and Heddle's progress and summary. */
     private static void showExplanations(TestLogging logging) {
         logging.setExceptionFormat(TestExceptionFormat.FULL);
         logging.getEvents().addAll(List.of(TestLogEvent.FAILED, TestLogEvent.STANDARD_ERROR));

@@ -12,8 +12,8 @@ import org.gradle.api.tasks.testing.junit.JUnitOptions;
 import org.gradle.api.tasks.testing.junitplatform.JUnitPlatformOptions;
 
 /**
- * The settings that one test task takes from another. Values that the build has given to the inheriting task have
- * precedence, except for the encoding, the locale and the temporary directory. Exclusions add up.
+ * The settings that one test task inherits from another. Values that the build sets on the inheriting task take
+ * precedence, except for the encoding, the locale and the temporary directory. Exclusions are combined.
  */
 record InheritedSettings(Test from, Test to) {
     private static final String MANAGED_PROPERTY =
@@ -37,7 +37,7 @@ record InheritedSettings(Test from, Test to) {
 
     private void inheritJvm() {
         to.getJavaLauncher().convention(from.getJavaLauncher());
-        // Gradle keeps the encoding, the locale and the temporary directory apart from the other system properties.
+        // Gradle keeps the encoding, the locale and the temporary directory separate from the other system properties.
         from.getAllJvmArgs().stream().filter(argument -> argument.matches(MANAGED_PROPERTY))
                 .map(argument -> argument.substring("-D".length()).split("=", 2))
                 .forEach(property -> to.systemProperty(property[0], property.length > 1 ? property[1] : ""));
@@ -50,7 +50,7 @@ record InheritedSettings(Test from, Test to) {
         }
     }
 
-    /** Leaves out the arguments that the build gives to all test tasks, because an agent must not start twice. */
+    /** Omits the arguments that the build passes to all test tasks, because an agent must not start twice. */
     private void inheritArguments() {
         List<String> arguments = new ArrayList<>(Objects.requireNonNullElse(from.getJvmArgs(), List.of()));
         List<String> own = Objects.requireNonNullElse(to.getJvmArgs(), List.of());
@@ -65,7 +65,8 @@ record InheritedSettings(Test from, Test to) {
     }
 
     private void inheritEnvironment() {
-        // The task keeps a copy of all variables. Unlike System.getenv, this also renews a cached copy for a new one.
+        // The task keeps a copy of all variables. Unlike System.getenv, this also refreshes a cached copy when a
+        // variable is added.
         Map<String, String> ofGradle = to.getProject().getProviders().environmentVariablesPrefixedBy("").get();
         from.getEnvironment().forEach((name, value) -> {
             if (Objects.equals(to.getEnvironment().get(name), ofGradle.get(name))) {

@@ -5,7 +5,7 @@ import org.gradle.api.tasks.testing.TestDescriptor;
 import org.gradle.api.tasks.testing.TestListener;
 import org.gradle.api.tasks.testing.TestResult;
 
-/** The listener that prints the causes of a failure outside of all classes, which Gradle leaves out of its log. */
+/** The listener that prints the causes of a failure outside any test class, which Gradle leaves out of its log. */
 final class SuiteFailures implements TestListener {
     @Override
     public void afterSuite(TestDescriptor suite, TestResult result) {

@@ -14,7 +14,7 @@ import org.gradle.api.tasks.TaskProvider;
 import org.gradle.api.tasks.testing.Test;
 
 /**
- * The two tasks of the root project that run before and after the tasks {@code heddleTest} of all projects. They cannot
+ * The two root project tasks that run before and after the {@code heddleTest} tasks of all projects. They cannot
  * be actions of {@code heddleTest}, because Gradle skips that task in a project without tests.
  */
 record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
@@ -26,7 +26,7 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
 
     /** Keeps an earlier summary from outliving a compile error. Has no effect on a build without the task. */
     void startBeforeCompiling(TaskContainer tasks) {
-        // By name, because the compilers of other languages have no common type.
+        // Match by name, because the compile tasks for other languages have no common type.
         tasks.configureEach(task -> {
             if (task.getName().startsWith("compile")) {
                 task.mustRunAfter(start);
@@ -38,7 +38,7 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
         heddleTest.dependsOn(start).finalizedBy(end);
     }
 
-    /** @param action gets the result directories of the projects whose tests this build runs */
+    /** @param action receives the result directories of the projects whose tests this build runs */
     private static TaskProvider<Task> task(TaskContainer tasks, String name, Action<List<File>> action) {
         return tasks.getNames().contains(name) ? tasks.named(name) : tasks.register(name, task -> {
             List<File> directories = new ArrayList<>();
@@ -70,7 +70,7 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
         }
     }
 
-    /** Returns the files of the summaries. Saved schedules are in subdirectories. */
+    /** Returns the summary files. Saved schedules are in subdirectories. */
     private static List<File> results(List<File> directories) {
         return directories.stream().distinct().map(directory -> directory.listFiles(File::isFile)).filter(Objects::nonNull)
                 .flatMap(files -> List.of(files).stream()).toList();

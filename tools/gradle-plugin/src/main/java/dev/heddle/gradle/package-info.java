@@ -1,2 +1,2 @@
-/** The Gradle plugin, which configures a test task for the engine of {@code heddle-junit}. */
+/** The Gradle plugin, which configures a test task for the {@code heddle-junit} engine. */
 package dev.heddle.gradle;

@@ -32,7 +32,7 @@ import javax.crypto.spec.SecretKeySpec;
  * The mutual authentication at the start of each connection, before Hazelcast reads a byte. Each side sends a random
  * challenge, and then an HMAC of both challenges, so the secret itself is never sent.
  *
- * <p>The HMAC also covers the address that was dialed. Otherwise a stranger who listens on a port that the members try
+ * <p>The HMAC also covers the address that was dialed. Otherwise an attacker listening on a port that the members try
  * could relay a member's proof to another member.
  */
 final class Handshake implements MemberSocketInterceptor {
@@ -51,7 +51,7 @@ final class Handshake implements MemberSocketInterceptor {
 
     /**
      * @param notes receives a remark for each machine that lacks the secret
-     * @throws UsageException if the secret is missing or short
+     * @throws UsageException if the secret is missing or too short
      */
     Handshake(String secret, Consumer<String> notes) {
         if (secret == null || secret.length() < MIN_SECRET_LENGTH) {
@@ -83,7 +83,7 @@ final class Handshake implements MemberSocketInterceptor {
 
     @Override
     public void init(Properties properties) {
-        // The constructor has received all settings.
+        // The constructor already received all settings.
     }
 
     @Override

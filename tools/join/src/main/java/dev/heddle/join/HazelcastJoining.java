@@ -165,7 +165,7 @@ public final class HazelcastJoining implements Joining {
         return pod.substring(dot + 1);
     }
 
-    /** Tells the user about processes that join or leave. */
+    /** A listener that reports processes that join or leave. */
     private record Notes(Consumer<String> notes) implements MembershipListener {
         @Override
         public void memberAdded(MembershipEvent event) {

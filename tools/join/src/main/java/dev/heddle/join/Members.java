@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The processes of a shared search, and their shared state. */
+/** The processes in a shared search, and their shared state. */
 final class Members {
-    /** The name of the attribute that identifies a process, even after a partition of the network. */
+    /** The name of the attribute that identifies a process, even after a network partition. */
     static final String ID = "id";
 
     private static final String STATE = "state";
@@ -29,7 +29,7 @@ final class Members {
     private String last;
 
     /**
-     * @param search the search's id. It keeps searches apart if processes each began their own before connecting.
+     * @param search the search's id. It keeps searches apart if processes each started their own before connecting.
      * @param begin the initial state, used if the search is new
      */
     Members(HazelcastInstance hazelcast, String search, SearchState begin) {
@@ -56,7 +56,7 @@ final class Members {
                 .collect(Collectors.toSet()), Set.of(id));
     }
 
-    /** Records executions that this process has finished. Call it before the shared state says so. */
+    /** Records executions that this process has finished. Call it before marking them finished in the shared state. */
     synchronized void addFinished(long executions) {
         finishedHere += executions;
         connected(() -> finished.put(id, finishedHere), null);

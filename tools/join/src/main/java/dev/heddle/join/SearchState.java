@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The progress of a shared search. Finds are shared as execution numbers, which each process reruns.
+ * The progress of a shared search. Failures are shared as execution numbers, which each process reruns.
  *
  * <p>If the state is lost, any process's last copy can replace it. Some executions then run again, and each process
  * adds its failures again.
@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * @param bound the number of the first execution that is not needed
  * @param nanos the time between the beginning of the search and the last change
  * @param blocks the assigned but unfinished executions
- * @param finds the lowest execution of each kind of failure
+ * @param finds the lowest execution number for each kind of failure
  */
 record SearchState(long frontier, long bound, long nanos, List<Block> blocks, SortedMap<String, Long> finds) {
     /**
@@ -33,9 +33,9 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
     /**
      * A worker's request for a block.
      *
-     * @param finished the last block of the worker, or null
+     * @param finished the worker's previous block, or null
      * @param size the number of executions in a new block
-     * @param nanos the time since the search began
+     * @param nanos the time since the search started
      */
     record Request(String worker, Block finished, long size, long nanos) {}
 
@@ -43,12 +43,12 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
         return new SearchState(0, executions, 0, List.of(), new TreeMap<>());
     }
 
-    /** Returns true if all executions that are needed are finished. */
+    /** Returns true if all required executions have finished. */
     boolean over() {
         return frontier >= bound && blocks.isEmpty();
     }
 
-    /** Returns the block of a worker, if it has one. */
+    /** Returns a worker's block, if it has one. */
     Optional<Block> block(String worker) {
         return blocks.stream().filter(block -> block.worker().equals(worker)).findFirst();
     }
@@ -97,13 +97,13 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
         return last ? found.endAt(execution) : found;
     }
 
-    /** Ends the search before an execution. */
+    /** Ends the search before the given execution. */
     private SearchState endAt(long execution) {
         List<Block> needed = blocks.stream().filter(block -> block.from() < execution).toList();
         return new SearchState(frontier, Math.min(bound, execution), nanos, needed, finds);
     }
 
-    /** Stops assigning new blocks at a time since the search began; assigned blocks still finish. */
+    /** Stops assigning new blocks at the given elapsed time; assigned blocks still finish. */
     SearchState timeIsUp(long nowNanos) {
         return new SearchState(frontier, Math.min(bound, frontier), Math.max(nanos, nowNanos), blocks, finds);
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 
 /**
- * This process's queue in a shared search. Hands out blocks of executions, and finally the failures of other processes,
- * to confirm them.
+ * This process's queue in a shared search. Hands out blocks of executions, and finally the failures found by other
+ * processes, for confirmation.
  */
 final class SharedQueue implements ExecutionQueue {
     private final Members members;
@@ -26,11 +26,11 @@ final class SharedQueue implements ExecutionQueue {
     /** The search's elapsed time when this process joined. */
     private final long earlierNanos;
     private final Map<Thread, Worker> workers = new ConcurrentHashMap<>();
-    /** This process's lowest execution of each kind of failure. */
+    /** This process's lowest execution number for each kind of failure. */
     private final Map<String, Long> finds = new ConcurrentSkipListMap<>();
-    /** This process's lowest find after which no later execution is needed. */
+    /** This process's lowest failing execution after which no later execution is needed. */
     private volatile Map.Entry<String, Long> last;
-    /** The other processes' finds, once all executions are finished. */
+    /** The other processes' failures, once all executions are finished. */
     private RepeatedFinds repeated;
     private volatile long bound;
     private volatile boolean stopped;
@@ -109,7 +109,7 @@ final class SharedQueue implements ExecutionQueue {
         stopped = true;
     }
 
-    /** Compares the budget with the processes' own counts, so that a wrong shared state cannot end in a pass. */
+    /** Compares the budget with the processes' own counts, so that incorrect shared state cannot result in a pass. */
     Optional<String> lostExecutions() {
         SearchState state = members.update(search -> search);
         long needed = state.nanos() > options.timeNanos() ? state.bound() : options.executions();
@@ -119,12 +119,12 @@ final class SharedQueue implements ExecutionQueue {
                         + ", which is less than the budget; run the search again");
     }
 
-    /** Returns the kinds of failures of this process. */
+    /** Returns the kinds of failure that this process found. */
     Set<String> kinds() {
         return finds.keySet();
     }
 
-    /** Updates the shared state, adding the local finds again in case they were lost. */
+    /** Updates the shared state, adding the local failures again in case they were lost. */
     private SearchState update(UnaryOperator<SearchState> change) {
         SearchState state = members.update(search -> {
             SearchState known = search;

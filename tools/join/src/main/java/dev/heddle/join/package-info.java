@@ -1,2 +1,2 @@
-/** One search on several machines, connected by Hazelcast. Packed into a jar of its own. */
+/** One search on several machines, connected by Hazelcast. Packaged as a separate jar. */
 package dev.heddle.join;

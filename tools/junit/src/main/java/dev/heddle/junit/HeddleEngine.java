@@ -44,8 +44,8 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The engine that runs all tests of a build, such as Gradle's, in Heddle. It does nothing unless the system property
- * {@code heddle.test} is {@code true}.
+ * The engine that runs all tests in a build, such as a Gradle build, under Heddle. It does nothing unless the system
+ * property {@code heddle.test} is {@code true}.
  */
 public final class HeddleEngine implements TestEngine {
     private static final String ID = "heddle";
@@ -53,7 +53,7 @@ public final class HeddleEngine implements TestEngine {
     /** The names of the classes that this engine runs. */
     private static final Set<String> CLAIMED = ConcurrentHashMap.newKeySet();
 
-    /** The tests of other engines that this engine cannot run, including those that the build filters out later. */
+    /** The tests from other engines that this engine cannot run, including those that the build filters out later. */
     private static final Queue<TestDescriptor> UNCLAIMED = new ConcurrentLinkedQueue<>();
 
     /** Called by the JUnit Platform. */
@@ -63,13 +63,13 @@ public final class HeddleEngine implements TestEngine {
         return Boolean.getBoolean("heddle.test");
     }
 
-    /** Returns true for a class that runs as a part of its outer class. */
+    /** Returns true for a class that runs as part of its outer class. */
     static boolean isInner(Class<?> type) {
         return type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
     }
 
     private static boolean isClaimed(TestDescriptor test) {
-        // Some runners of JUnit 4 name no method, or no source at all.
+        // Some JUnit 4 runners report no method, or no source at all.
         TestSource source = test.getSource().orElse(null);
         String owner = source instanceof MethodSource method
                 ? method.getClassName()
@@ -196,13 +196,13 @@ public final class HeddleEngine implements TestEngine {
 
     private static boolean searchesScenario(TestDescriptor test) {
         MethodSource source = OfClass.source(test);
-        // Not every engine names a method of Java, so the source cannot be asked for its method.
+        // Not every engine names a Java method, so the source cannot be asked for its method.
         return AnnotationSupport
                 .findAnnotatedMethods(source.getJavaClass(), HeddleTest.class, HierarchyTraversalMode.TOP_DOWN).stream()
                 .anyMatch(method -> method.getName().equals(source.getMethodName()));
     }
 
-    /** Reports a method with its invocations. In Spock, a method with invocations also has a result of its own. */
+    /** Reports a method with its invocations. In Spock, a method with invocations also has its own result. */
     private static void reportMethod(
             TestDescriptor method, List<TestVerdict> verdicts, EngineExecutionListener listener) {
         listener.executionStarted(method);
@@ -236,13 +236,13 @@ public final class HeddleEngine implements TestEngine {
     }
 
     /**
-     * A test class. Its methods are listed in advance, so that the build can filter them by their names and tags. All
+     * A test class. Its methods are listed in advance, so that the build can filter them by name and tag. All
      * other tests are registered once they have run.
      */
     private static final class OfClass extends AbstractTestDescriptor {
         private final Class<?> type;
         private final List<String> tests;
-        /** The descriptors of the other engines, by the names of their methods. */
+        /** The other engines' descriptors, by method name. */
         private final Map<String, List<TestDescriptor>> listed = new LinkedHashMap<>();
 
         OfClass(UniqueId id, Class<?> type, List<String> tests) {
@@ -251,7 +251,7 @@ public final class HeddleEngine implements TestEngine {
             this.tests = tests;
         }
 
-        /** Lists the methods that other engines have discovered, if they run as a part of this class. */
+        /** Lists the methods that other engines have discovered, if they run as part of this class. */
         void addOwn(List<TestDescriptor> methods) {
             String prefix = type.getName() + "$";
             for (TestDescriptor method : methods) {
@@ -268,12 +268,15 @@ public final class HeddleEngine implements TestEngine {
             return (MethodSource) method.getSource().orElseThrow();
         }
 
-        /** Returns false for a test of a static nested class that runs by itself. */
+        /** Returns false for a test in a static nested class that runs separately. */
         private boolean encloses(TestDescriptor test) {
             return test.getSource().equals(getSource()) || test.getParent().filter(this::encloses).isPresent();
         }
 
-        /** Returns the names that the build's filters have left, none for all tests, or empty if no test is left. */
+        /**
+         * Returns the names that passed the build's filters. An empty list means all tests; an empty Optional means
+         * none.
+         */
         Optional<List<String>> selectedTests() {
             List<String> kept = getChildren().stream().map(TestDescriptor::getDisplayName).toList();
             boolean filtered = kept.size() < listed.size();
@@ -295,7 +298,9 @@ public final class HeddleEngine implements TestEngine {
         private final Type type;
         private final Set<TestTag> tags;
 
-        /** @param originals the descriptors of other engines for this name: one for each overload or row of JUnit 4 */
+        /**
+         * @param originals the other engines' descriptors for this name: one for each overload or JUnit 4 parameter row
+         */
         OfTest(UniqueId parent, String name, MethodSource source, List<TestDescriptor> originals) {
             super(parent.append("test", name), name, source);
             boolean hasRows = originals.size() > 1 || originals.stream()

@@ -34,7 +34,7 @@ public @interface HeddleTest {
     /** The maximum number of executions; 0 means 1,000 without a time limit, and no maximum with one. */
     long executions() default 0;
 
-    /** The time limit of the search; 0 for no limit. */
+    /** The time limit for the search; 0 for no limit. */
     long timeSeconds() default 0;
 
     /** The time limit for minimizing a failure; 0 for no limit. */
@@ -58,7 +58,7 @@ public @interface HeddleTest {
     /** True to search without the faults that the scenario tolerates. */
     boolean withoutFaults() default false;
 
-    /** The seeded bugs to switch on. */
+    /** The seeded bugs to enable. */
     String[] bugs() default {};
 
     /** The scenario's own options, each {@code K} or {@code K=V}. */

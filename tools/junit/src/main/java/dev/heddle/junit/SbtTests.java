@@ -30,14 +30,13 @@ import sbt.testing.TaskDef;
 import sbt.testing.TestSelector;
 
 /**
- * The framework that runs all tests of an sbt build in Heddle:
+ * The framework that runs all tests in an sbt build under Heddle:
  * {@code testFrameworks := Seq(new TestFramework("dev.heddle.junit.SbtTests"))}.
  *
- * <p>An argument such as {@code -Dheddle.executions=1} sets a property, and any other argument selects a test by its
- * name.
+ * <p>An argument such as {@code -Dheddle.executions=1} sets a property, and any other argument selects a test by name.
  */
 public final class SbtTests implements Framework {
-    /** The arguments by which ScalaTest, MUnit, JUnit and specs2 filter tests by their tags. */
+    /** The arguments that ScalaTest, MUnit, JUnit and specs2 use to filter tests by tag. */
     private static final Pattern TAG_FILTER = Pattern.compile("-[nl]|--(in|ex)clude-(tags|categories).*|(in|ex)clude");
     /** Called by sbt. */
     public SbtTests() {}
@@ -103,7 +102,7 @@ public final class SbtTests implements Framework {
 
         @Override
         public String done() {
-            // sbt reports the error of a class, unless the end of the run throws another.
+            // sbt reports a class's error, unless another is thrown at the end of the run.
             if (!results.isEmpty() && results.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
                 EmbeddedSuite
                         .failureOfRun(results.stream().flatMap(type -> type.join().stream()).toList(), List.of(),
@@ -148,7 +147,7 @@ public final class SbtTests implements Framework {
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof RuntimeException cause ? cause : new CompletionException(e.getCause());
             } catch (InterruptedException e) {
-                // After Ctrl-C, sbt's JVM lives on, and would go on with the run.
+                // After Ctrl-C, sbt's JVM stays alive and would continue the run.
                 result.cancel(true);
                 throw new IllegalStateException("interrupted, so there is no result; run the tests again");
             }

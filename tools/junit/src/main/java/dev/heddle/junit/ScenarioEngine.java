@@ -25,7 +25,7 @@ import org.opentest4j.TestAbortedException;
 
 /** The engine for methods with {@link HeddleTest}. Jupiter cannot run them, because they return a value. */
 public final class ScenarioEngine implements TestEngine {
-    /** The elements of the annotation that are not named like a setting. */
+    /** The annotation elements that are not named after a setting. */
     private static final Set<String> NO_SETTINGS =
             Set.of("withoutFaults", "settings", "properties", "skipProperties");
 
@@ -90,7 +90,7 @@ public final class ScenarioEngine implements TestEngine {
         listener.executionFinished(node, result);
     }
 
-    /** Returns the settings of an annotation. An element is named like its setting, and is unset by default. */
+    /** Returns the settings from an annotation. An element is named after its setting, and is unset by default. */
     private static CheckSettings settings(HeddleTest test) {
         CheckSettings check = new CheckSettings();
         if (test.withoutFaults()) {

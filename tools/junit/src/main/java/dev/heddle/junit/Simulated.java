@@ -11,10 +11,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs an ordinary JUnit 5 test, or all tests of a class, under Heddle's scheduler and in many schedules. The test fails
+ * Runs an ordinary JUnit 5 test, or all tests in a class, under Heddle's scheduler with many schedules. The test fails
  * if it fails in any of them.
  *
- * <p>The property {@code heddle.schedule} replays a saved order, in which breakpoints work as usual. The properties
+ * <p>The property {@code heddle.schedule} replays a saved schedule, in which breakpoints work as usual. The properties
  * {@code heddle.executions} and {@code heddle.seed} change the search.
  */
 @Documented
@@ -23,6 +23,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.METHOD, ElementType.TYPE})
 @ExtendWith(SimulatedExtension.class)
 public @interface Simulated {
-    /** The number of orders. With 1, the order is always the same. */
+    /** The number of schedules. With 1, the schedule is always the same. */
     int executions() default OrderPlan.EXECUTIONS;
 }

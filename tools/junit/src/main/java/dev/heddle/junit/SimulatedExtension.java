@@ -17,12 +17,12 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
-/** Replaces the call of a test method with {@link Simulated} by its executions in Heddle. */
+/** Runs a test method annotated with {@link Simulated} under Heddle instead of calling it directly. */
 final class SimulatedExtension implements BeforeTestExecutionCallback, InvocationInterceptor {
     private static final ExtensionContext.Namespace VERDICTS =
             ExtensionContext.Namespace.create(SimulatedExtension.class);
 
-    /** Runs the executions here, because a timeout of the test would limit the real time of the interceptor. */
+    /** Runs the executions here, because a test timeout would limit the interceptor's wall-clock time. */
     @Override
     public void beforeTestExecution(ExtensionContext context) {
         announce(context);
@@ -48,7 +48,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
             type = type.getEnclosingClass();
         }
         String test = name;
-        // The build may have left out the other tests of the class, so only this one may run without Heddle.
+        // The build may have excluded the other tests in the class, so only this one may run without Heddle.
         List<TestVerdict> own = verdicts(type, test, context).stream()
                 .filter(verdict -> TestSelection.method(verdict.test()).equals(test)
                         || verdict.test().equals(TestProgress.FIXTURE))
@@ -65,7 +65,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
         }
     }
 
-    /** Runs a method with the annotation by itself, and a class with the annotation once for all its methods. */
+    /** Runs an annotated method on its own, and an annotated class once for all its methods. */
     private static List<TestVerdict> verdicts(Class<?> type, String test, ExtensionContext context) {
         Optional<Simulated> ofMethod = AnnotationSupport.findAnnotation(context.getTestMethod(), Simulated.class);
         List<String> tests = ofMethod.isPresent() ? List.of(test) : List.of();

@@ -17,13 +17,15 @@ import org.junit.runner.notification.Failure;
 import org.junit.runner.notification.RunNotifier;
 
 /**
- * The counterpart of {@link Simulated} for classes of JUnit 4, ScalaTest and MUnit:
+ * The counterpart of {@link Simulated} for JUnit 4, ScalaTest and MUnit classes:
  * {@code @RunWith(SimulatedRunner.class)}.
  */
 public final class SimulatedRunner extends Runner implements Filterable {
     private final Class<?> type;
 
-    /** The selected test methods. Empty if the class has no methods of JUnit 4, so that its tests are not known yet. */
+    /**
+     * The selected test methods. Empty if the class has no JUnit 4 methods, in which case its tests are not known yet.
+     */
     private List<String> methods;
     private boolean filtered;
 

@@ -15,7 +15,7 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 import org.eclipse.aether.SessionData;
 
-/** The results of the goal {@code test} in the modules of one build, and the time that is left. Thread-safe. */
+/** The results of the {@code test} goal across a build's modules, and the remaining time. Thread-safe. */
 final class BuildResults {
     private final Set<String> ended = new HashSet<>();
     private final Map<Path, ResultJson> runs = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ final class BuildResults {
     private long spentNanos;
     private boolean tried;
 
-    /** Returns the only instance for a goal in a build. */
+    /** Returns the single instance for a goal in a build. */
     static BuildResults of(MavenSession session, String goal) {
         SessionData data = session.getRepositorySession().getData();
         String key = BuildResults.class.getName() + goal;
@@ -32,9 +32,9 @@ final class BuildResults {
     }
 
     /**
-     * Records a run of Heddle.
+     * Records a Heddle run.
      *
-     * @param file the file of its results
+     * @param file its result file
      */
     synchronized void add(Path file, ResultJson result, long nanos) {
         runs.put(file, result);
@@ -42,9 +42,9 @@ final class BuildResults {
     }
 
     /**
-     * Returns the time for a module: its share of the time that earlier modules have left.
+     * Returns the time for a module: its share of the time left over by earlier modules.
      *
-     * @param sizes the size of the tests of each module in which the goal runs, by its id
+     * @param sizes the size of the tests in each module where the goal runs, by module id
      */
     synchronized long nanosFor(String module, long budgetNanos, Map<String, Long> sizes) {
         long rest = sizes.keySet().stream().filter(other -> !ended.contains(other)).mapToLong(sizes::get).sum();
@@ -53,7 +53,7 @@ final class BuildResults {
     }
 
     /**
-     * Records the end of a module. Returns true if it was the last one.
+     * Records that a module has finished. Returns true if it was the last one.
      *
      * @param expected the number of modules in which the goal runs
      */
@@ -62,7 +62,7 @@ final class BuildResults {
         return ended.add(module) && ended.size() == expected;
     }
 
-    /** Returns true if no module has tests, although the goal has looked for them. */
+    /** Returns true if the goal looked for tests but found none in any module. */
     synchronized boolean isUnchecked() {
         return tried && runs.isEmpty();
     }

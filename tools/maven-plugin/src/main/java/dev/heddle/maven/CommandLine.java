@@ -18,17 +18,17 @@ import java.util.function.Consumer;
  * Runs Heddle's command line in a separate JVM.
  *
  * @param classPath the classpath of Heddle itself
- * @param flags the flags of the JVM
+ * @param flags the JVM flags
  * @param log receives the lines of standard error
  */
 record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer<String> log) {
     /**
-     * The flags for a command of less than about 20 s, in which the optimizing compiler costs more than it gains.
+     * The flags for a command that takes less than about 20 s, where the optimizing compiler costs more than it saves.
      * Without that compiler, the JVM would reserve too little room for code.
      */
     static final List<String> SHORT_RUN = List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
 
-    /** Flags for every child JVM. The first two silence the warnings of JDK 24+ about Unsafe. */
+    /** Flags for every child JVM. The first two silence the JDK 24+ warnings about Unsafe. */
     private static final List<String> OWN_FLAGS = List.of(
             "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
             "-XX:-OmitStackTraceInFastThrow",
@@ -40,9 +40,9 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
 
     /** The prefix that distinguishes Heddle's messages from the application's output. */
     private static final String OWN_MESSAGE = "heddle: ";
-    /** The prefix of the lines that tell what a long run is doing. */
+    /** The prefix of the lines that report a long run's progress. */
     private static final String PROGRESS = "progress: ";
-    /** The prefix of the lines of a result that are shown as soon as they are known. */
+    /** The prefix of result lines that are shown as soon as they are known. */
     private static final String RESULT = "result: ";
 
     /** The exit code after Ctrl-C, and the time that Heddle then has to report. */
@@ -50,7 +50,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
     private static final int REPORTING_SECONDS = 5;
 
     /**
-     * The surroundings of a JVM.
+     * The environment that a JVM runs in.
      *
      * @param directory the working directory, to which printed paths are relative
      */
@@ -60,7 +60,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
         }
     }
 
-    /** Runs a command that uses the terminal of this JVM. Returns its exit code. */
+    /** Runs a command that uses this JVM's terminal. Returns its exit code. */
     int show(List<String> arguments) throws IOException {
         return waitFor(builder(arguments).inheritIO().start());
     }
@@ -75,13 +75,13 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
         }
     }
 
-    /** Runs a command that has the option {@code --json}. Returns its JSON. */
+    /** Runs a command with the {@code --json} option. Returns its JSON. */
     ResultJson run(List<String> arguments) throws IOException {
         Path output = Files.createTempFile("heddle-", ".json");
         try {
             Process process = builder(arguments).redirectOutput(output.toFile()).start();
             CompletableFuture<Void> logged = new CompletableFuture<>();
-            // Ctrl-C reaches both JVMs. Without this hook, Maven would end before Heddle has reported its failures.
+            // Ctrl-C reaches both JVMs. Without this hook, Maven would exit before Heddle reports its failures.
             Runtime.getRuntime().addShutdownHook(
                     new Thread(() -> logged.completeOnTimeout(null, REPORTING_SECONDS, TimeUnit.SECONDS).join()));
             try {
@@ -143,7 +143,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
         command.add(String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList()));
         command.add("dev.heddle.cli.Main");
         command.addAll(arguments);
-        // A file has room for any classpath, and keeps properties with passwords out of the list of processes.
+        // A file can hold a classpath of any length, and keeps properties with passwords out of the process list.
         Path file = Files.createTempFile("heddle-arguments-", "");
         file.toFile().deleteOnExit();
         Files.write(file, command.stream().map(CommandLine::quoted).toList(), Charset.defaultCharset());
@@ -151,7 +151,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
                 new ProcessBuilder(host.javaHome.resolve("bin").resolve("java").toString(), "@" + file);
         builder.environment().clear();
         builder.environment().putAll(host.environment);
-        // Heddle's JVM ends itself if Maven is killed.
+        // Heddle's JVM exits if Maven is killed.
         builder.environment().put("HEDDLE_PARENT_PID", Long.toString(ProcessHandle.current().pid()));
         return builder.directory(host.directory.toFile());
     }

@@ -33,9 +33,9 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.FileUtils;
 
-/** The base of the goals that run the project's existing tests. */
+/** The base class for the goals that run the project's existing tests. */
 abstract class ExistingTestsMojo extends HeddleMojo {
-    /** The exit codes with which the command line reports results of tests. */
+    /** The exit codes that the command line uses to report test results. */
     private static final int PASSED = 0;
     private static final int USAGE = 2;
     private static final int FAILED = 10;
@@ -43,7 +43,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
 
     private static final String SKIPPING = "; or leave the goal out with -Dheddle.skip";
 
-    /** The properties of the command line that a replay does not need, or must not show. */
+    /** The command-line properties that a replay does not need, or must not show. */
     private static final Pattern NOT_REPLAYED =
             Pattern.compile("(?i)(heddle|maven|aether|style)\\..*|(it\\.)?test|.*(password|secret|token|key).*");
 
@@ -56,10 +56,10 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     @Inject
     private BuildPluginManager plugins;
 
-    /** The saved order to replay instead of a search, or null. */
+    /** The saved schedule to replay instead of searching, or null. */
     private String schedule;
 
-    /** Returns the goals that run the tests, by the keys of their plugins. */
+    /** Returns the goals that run the tests, by plugin key. */
     abstract Map<String, String> runners();
 
     @Override
@@ -75,7 +75,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     @Override
     final void run() throws IOException, MojoExecutionException, MojoFailureException {
         deleteSummaries(goalName(), project());
-        // Plugins such as JaCoCo's set their properties in the copy of the project that has compiled the tests.
+        // Plugins such as JaCoCo's set their properties in the copy of the project that compiled the tests.
         project().getExecutionProject().getProperties().forEach(project().getProperties()::put);
         List<ResultJson> results = new ArrayList<>();
         Path root = Path.of(session().getExecutionRootDirectory());
@@ -98,7 +98,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 result.ifPresent(results::add);
             }
         }
-        // A goal that is bound to a phase fails at once, so that a module with a flaky test is not installed.
+        // A goal that is bound to a phase fails immediately, so that a module with a flaky test is not installed.
         if (!calledDirectly() || modules().size() == 1 || schedule != null) {
             for (ResultJson result : results) {
                 requirePassed(result);
@@ -116,7 +116,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     }
 
     /**
-     * Runs the tests of one execution of a plugin. Returns empty if it has none.
+     * Runs the tests for one plugin execution. Returns empty if it has none.
      *
      * @param remaining the number of executions that share the module's remaining time
      */
@@ -149,7 +149,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         }
     }
 
-    /** Returns the classpath of the tests, which stands in for the module path of a project that has one. */
+    /** Returns the test classpath, which stands in for the module path of a project that has one. */
     private List<String> classPath(TestLaunch launch, Path temporary) throws IOException {
         List<String> entries = new ArrayList<>(launch.classPath());
         Build build = project().getBuild();
@@ -176,7 +176,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 .put("--out", shown.apply(directory));
     }
 
-    /** Returns this module's share of the time, or null. A module gets more if it has more files of tests. */
+    /** Returns this module's share of the time, or null. A module gets more if it has more test files. */
     private String timeLeft(int remaining) throws IOException {
         if (!values().has(Settings.TIME)) {
             return null;
@@ -193,11 +193,11 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         return Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)) + "ms";
     }
 
-    /** Returns the command that replays a schedule, up to the name of its file. */
+    /** Returns the command that replays a schedule, up to the file name. */
     private String replayCommand() {
         List<String> profiles = session().getRequest().getActiveProfiles();
         Properties given = session().getUserProperties();
-        // Some plugins add their own properties to those of the user.
+        // Some plugins add their own properties to the user properties.
         String typed = System.getProperty("sun.java.command", "");
         return "mvn " + goal() + (profiles.isEmpty() ? "" : " -P" + String.join(",", profiles))
                 + given.stringPropertyNames().stream().sorted().filter(NOT_REPLAYED.asMatchPredicate().negate())
@@ -209,8 +209,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     }
 
     /**
-     * Returns true if a schedule is in this module, or is in no module and names a class of this one. A missing file
-     * counts for all modules, so that it is reported.
+     * Returns true if a schedule is in this module, or is in no module and names a class in this one. A missing file
+     * matches all modules, so that it is reported.
      */
     private boolean isOfThisModule(Path file) throws IOException {
         Matcher target = TEST_CLASS.matcher(Files.isRegularFile(file) ? Files.readString(file) : "");
@@ -229,7 +229,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         }
     }
 
-    /** Returns the failure of a run. One that has checked no test is left to the verdict on the whole build. */
+    /** Returns a run's failure. A run that checked no tests is left to the build-wide verdict. */
     private static Optional<MojoFailureException> failureOf(ResultJson result) {
         return Optional.of(result).filter(json -> json.number("exit") == FAILED || json.number("exit") == REJECTED)
                 .map(json -> new MojoFailureException(
@@ -249,7 +249,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         end(true);
     }
 
-    /** Ends the goal in this module. The last module sums up the whole build. */
+    /** Finishes the goal in this module. The last module summarizes the whole build. */
     private void end(boolean skipped) throws IOException, MojoFailureException {
         if (!results().recordEnd(project().getId(), skipped, modulesWithGoal())) {
             return;

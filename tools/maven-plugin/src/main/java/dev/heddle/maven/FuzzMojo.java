@@ -58,7 +58,9 @@ final class FuzzMojo extends HeddleMojo {
         return heddle(options, isShort(search.values()) ? CommandLine.SHORT_RUN : List.of()).testCase(name);
     }
 
-    /** Returns true if a search probably takes seconds. Clusters and HTTP servers have much longer executions. */
+    /**
+     * Returns true if a search is likely to take only seconds. Clusters and HTTP servers have much longer executions.
+     */
     private boolean isShort(SettingValues search) {
         return search.limit(Settings.EXECUTIONS) <= MOST_EXECUTIONS_OF_SHORT_RUN && project().getArtifacts().stream()
                 .noneMatch(artifact -> artifact.getArtifactId().matches("(akka|pekko)-(remote|http-core)_.*"));

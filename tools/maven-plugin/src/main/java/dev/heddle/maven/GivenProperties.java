@@ -17,7 +17,7 @@ import org.codehaus.plexus.configuration.PlexusConfiguration;
 /**
  * Heddle's properties on Maven's command line, such as {@code -Dheddle.scenarios=Shop}.
  *
- * @param values the values by the names of their parameters, such as {@code scenarios}
+ * @param values the values by parameter name, such as {@code scenarios}
  */
 record GivenProperties(Map<String, String> values) {
     static GivenProperties of(MavenSession session) {
@@ -30,7 +30,7 @@ record GivenProperties(Map<String, String> values) {
         return new GivenProperties(values);
     }
 
-    /** Applies these properties to a goal, overriding the POM, which Maven would prefer. */
+    /** Applies these properties to a goal, overriding the POM, which Maven would otherwise give precedence to. */
     void configure(HeddleMojo goal, MavenSession session, MojoExecution execution) throws MojoExecutionException {
         PlexusConfiguration given = new DefaultPlexusConfiguration("configuration");
         execution.getMojoDescriptor().getParameters().stream()

@@ -28,7 +28,7 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
-/** The base of all goals: common parameters, and running Heddle's CLI. */
+/** The base class for all goals. Holds the common parameters and runs Heddle's CLI. */
 abstract class HeddleMojo extends AbstractMojo {
     /** The replay command, to which a file name is appended. */
     static final String REPLAY = "mvn heddle:replay -Dheddle.schedules=";
@@ -62,12 +62,12 @@ abstract class HeddleMojo extends AbstractMojo {
 
     /**
      * Heddle's settings, such as <code>&lt;executions&gt;50&lt;/executions&gt;</code>; docs/settings.md lists them. A
-     * property such as <code>-Dheddle.executions=50</code> or its environment variable has precedence.
+     * property such as <code>-Dheddle.executions=50</code> or its environment variable takes precedence.
      */
     @Parameter
     private Map<String, String> settings = new TreeMap<>();
 
-    /** The directory for the files of the runs. */
+    /** The output directory for runs. */
     @Parameter(property = "heddle.out", defaultValue = "${project.build.directory}/heddle")
     private File out;
 
@@ -75,7 +75,7 @@ abstract class HeddleMojo extends AbstractMojo {
     @Parameter(property = "heddle.reports", defaultValue = "${project.build.directory}/heddle-reports")
     private File reports;
 
-    /** Flags of the separate JVM, such as <code>-Xmx2g</code>. */
+    /** Flags for the separate JVM, such as <code>-Xmx2g</code>. */
     @Parameter(property = "heddle.jvmArguments")
     private List<String> jvmArguments;
 
@@ -102,7 +102,7 @@ abstract class HeddleMojo extends AbstractMojo {
         }
     }
 
-    /** Reads the settings of the POM's properties and of the plugin, and replaces them by those that the user gives. */
+    /** Reads settings from the POM's properties and the plugin configuration, then applies the user's overrides. */
     private SettingValues readSettings() {
         SettingValues ofPom = BuildProperties.read(project.getProperties()::getProperty, Map.of());
         for (Map.Entry<String, String> element : settings.entrySet()) {
@@ -131,7 +131,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return calledDirectly();
     }
 
-    /** Returns the settings that this goal applies, besides those of the JVM. */
+    /** Returns the settings that this goal applies, besides the JVM-wide ones. */
     List<Setting<?>> supportedSettings() {
         return List.of();
     }
@@ -142,10 +142,10 @@ abstract class HeddleMojo extends AbstractMojo {
 
     abstract void run() throws IOException, MojoExecutionException, MojoFailureException;
 
-    /** Called instead of {@link #run} if the user has skipped the goal. */
+    /** Called instead of {@link #run} if the user skipped the goal. */
     void skipped() throws IOException, MojoFailureException {}
 
-    /** Runs a CLI command in a JVM with further flags. Returns its JSON. */
+    /** Runs a CLI command in a JVM with additional flags. Returns its JSON. */
     final ResultJson heddle(Options options, List<String> flags) throws IOException {
         return commandLine(flags).run(complete(options.add(List.of("--json"))));
     }
@@ -155,7 +155,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return commandLine(CommandLine.SHORT_RUN).run(options.add(List.of("--json")).list());
     }
 
-    /** Runs a CLI command in a JVM like that of the build's tests, with further flags. Returns its JSON. */
+    /** Runs a CLI command in a JVM configured like the build's test JVM, with additional flags. Returns its JSON. */
     final ResultJson heddle(Options options, TestLaunch launch, List<String> more) throws IOException {
         List<String> flags = Stream.concat(launch.flags().stream(), more.stream()).toList();
         CommandLine.Host host =
@@ -213,7 +213,9 @@ abstract class HeddleMojo extends AbstractMojo {
         return execution.getSource() == MojoExecution.Source.CLI;
     }
 
-    /** Returns this goal as the user has to type it: with the plugin's coordinates, unless the POM has the plugin. */
+    /**
+     * Returns this goal as the user has to type it: with the plugin's coordinates, unless the POM declares the plugin.
+     */
     final String goal() {
         boolean declared = project.getPlugin(execution.getPlugin().getKey()) != null;
         return (declared ? "heddle" : execution.getPlugin().getKey() + ":" + execution.getVersion()) + ":"
@@ -229,7 +231,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return modules().stream().filter(module -> calledDirectly() || isBound(module, execution.getGoal())).count();
     }
 
-    /** Returns true if a module's POM has an execution of a goal of this plugin. */
+    /** Returns true if a module's POM declares an execution for the given Heddle goal. */
     final boolean isBound(MavenProject module, String goal) {
         Plugin plugin = module.getPlugin(execution.getPlugin().getKey());
         return plugin != null && plugin.getExecutions().stream().anyMatch(bound -> bound.getGoals().contains(goal));
@@ -269,7 +271,9 @@ abstract class HeddleMojo extends AbstractMojo {
         return relative(values.get(Settings.CORPUS));
     }
 
-    /** Deletes a goal's summaries of a module and of the whole build. Saved schedules are in subdirectories, and stay. */
+    /**
+     * Deletes a goal's summaries for a module and for the whole build. Saved schedules are in subdirectories, and stay.
+     */
     final void deleteSummaries(String goal, MavenProject module) throws IOException {
         EarlierResults.delete(summaryDirectory(goal), any -> true);
         Path runs = module.getBasedir().toPath().resolve(out());
@@ -286,7 +290,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return Path.of(session.getExecutionRootDirectory(), "target", "heddle", goal + "-summary");
     }
 
-    /** Deletes the reports with these names that an earlier run has written. */
+    /** Deletes the reports with these names that an earlier run wrote. */
     final void deleteReports(List<String> names) throws IOException {
         EarlierResults.delete(reports(), TestReport.fileNames(names)::contains);
     }

@@ -6,7 +6,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Like the goal <code>test</code>, but runs the tests of Failsafe. Failsafe uses the project's jar, so run it as
+ * Like the <code>test</code> goal, but runs the Failsafe tests. Failsafe uses the project's jar, so run it as
  * <code>mvn package heddle:integration-test</code>.
  */
 @Mojo(name = "integration-test", defaultPhase = LifecyclePhase.INTEGRATION_TEST,

@@ -11,11 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The services that {@code module-info.java} provides, in the form in which a classpath declares them. */
+/** The services that {@code module-info.java} provides, in the format used to declare services on the classpath. */
 final class ModuleServices {
     private ModuleServices() {}
 
-    /** Returns true if a directory of classes is a module. */
+    /** Returns true if a class directory is a module. */
     static boolean isModule(String directory) {
         return Files.exists(Path.of(directory, "module-info.class"));
     }

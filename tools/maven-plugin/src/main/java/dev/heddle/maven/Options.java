@@ -3,7 +3,7 @@ package dev.heddle.maven;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The arguments of the command line. Absent parameters are left out. */
+/** The command-line arguments. Unset parameters are omitted. */
 final class Options {
     private final List<String> arguments = new ArrayList<>();
 
@@ -28,7 +28,7 @@ final class Options {
         return this;
     }
 
-    /** Adds arguments as they are. */
+    /** Adds arguments unchanged. */
     Options add(List<String> more) {
         arguments.addAll(more);
         return this;

@@ -6,14 +6,14 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Deletes the earlier summaries of the goal <code>test</code> in all modules, so that none outlives a compile error.
+ * Deletes old summaries from the <code>test</code> goal in all modules, so that none survives a compile error.
  * That goal runs this one before it compiles.
  */
 @Mojo(name = "prepare", defaultPhase = LifecyclePhase.VALIDATE, threadSafe = true)
 final class PrepareMojo extends HeddleMojo {
     @Override
     void run() throws IOException {
-        // Only the first module deletes, because the later ones would delete the results of this build.
+        // Only the first module deletes them; later modules would delete this build's results.
         if (session().getRepositorySession().getData().set(PrepareMojo.class.getName(), null, true)) {
             for (MavenProject module : modules()) {
                 deleteSummaries("test", module);

@@ -17,17 +17,19 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Replays each schedule of the corpus before other tests run. Fails the build if an invariant is violated. */
+/** Replays each regression schedule before other tests run. Fails the build if an invariant is violated. */
 @Mojo(name = "replay", defaultPhase = LifecyclePhase.PROCESS_TEST_CLASSES,
         requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 final class ReplayMojo extends HeddleMojo {
     private static final String REPORT = "heddle.replay";
 
-    /** The schedules to replay instead of the corpus. */
+    /** The schedules to replay instead of the regression schedules. */
     @Parameter(property = "heddle.schedules")
     private List<String> schedules;
 
-    /** The base directory of the schedules. A page is named after its schedule's path below this directory. */
+    /**
+     * The base directory of the schedules. Each report is named after its schedule's path relative to this directory.
+     */
     private Path directory;
 
     @Override
@@ -55,7 +57,7 @@ final class ReplayMojo extends HeddleMojo {
         requireAllPassed(List.of(report(REPORT, cases)));
     }
 
-    /** Returns the schedules of the corpus, sorted by path. */
+    /** Returns the regression schedules, sorted by path. */
     private List<String> corpusSchedules() throws IOException {
         Path corpus = base().resolve(corpus());
         try (Stream<Path> files = Files.isDirectory(corpus) ? Files.walk(corpus) : Stream.empty()) {
@@ -63,7 +65,7 @@ final class ReplayMojo extends HeddleMojo {
         }
     }
 
-    /** Writes the page about a failed case, if its schedule can be followed exactly. */
+    /** Writes the report page for a failed case, if its schedule can be replayed exactly. */
     private Case withPage(Case failed) throws IOException {
         Path page = out().resolve(directory.relativize(normal(base().resolve(failed.name()))) + ".html");
         Files.createDirectories(base().resolve(page).getParent());
@@ -76,7 +78,9 @@ final class ReplayMojo extends HeddleMojo {
         return Files.exists(base().resolve(page)) ? failed.shownIn(page) : failed;
     }
 
-    /** Returns the corpus if it contains all schedules, otherwise their lowest common directory. */
+    /**
+     * Returns the regression schedule directory if it contains all schedules, otherwise their lowest common directory.
+     */
     static Path directoryOfAll(Path corpus, List<Path> schedules) {
         List<Path> files = schedules.stream().map(ReplayMojo::normal).toList();
         Path directory = normal(corpus);

@@ -51,7 +51,7 @@ record ResultJson(Map<?, ?> fields) {
         return fields.get(name) instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of();
     }
 
-    /** Returns this result as the runner has judged it. A result without a judged case is an error. */
+    /** Returns this result with the runner's verdict. A result without a verdict is an error. */
     TestReport.Case testCase(String name) {
         ResultJson judged = object("case");
         return has("case")

@@ -6,7 +6,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Runs any command of Heddle's command line with the project's test classpath. */
+/** Runs any Heddle CLI command with the project's test classpath. */
 @Mojo(name = "run", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 final class RunMojo extends HeddleMojo {
     /** The command and its arguments, separated by spaces: <code>report found.schedule</code>. */

@@ -7,8 +7,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Runs the project's existing tests in many schedules, and fails the build if one is flaky. Compiles the tests first.
- * Surefire or ScalaTest's plugin decides which tests run and with which settings, so the POM needs no change.
+ * Runs the project's existing tests under many schedules, and fails the build if one is flaky. Compiles the tests
+ * first. Surefire or the ScalaTest plugin decides which tests run and with which settings, so the POM needs no change.
  */
 @Mojo(name = "test", defaultPhase = LifecyclePhase.TEST, requiresDependencyResolution = ResolutionScope.TEST,
         threadSafe = true)

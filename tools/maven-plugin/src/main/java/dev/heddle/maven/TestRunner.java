@@ -29,8 +29,8 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
  * One execution of a plugin that runs the project's tests, such as Surefire. Heddle lets the plugin start its JVM with
  * the {@link Probe}, to learn which tests it runs and how.
  *
- * @param version the version of the plugin that is asked
- * @param id the id of the execution in the POM
+ * @param version the plugin version to query
+ * @param id the execution id in the POM
  */
 record TestRunner(Plugin plugin, String version, String goal, String id) {
     static final Map<String, String> UNIT_TESTS = Map.of(
@@ -38,20 +38,20 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
     static final Map<String, String> INTEGRATION_TESTS =
             Map.of("org.apache.maven.plugins:maven-failsafe-plugin", "integration-test");
 
-    /** The first version of Surefire and Failsafe that knows JUnit 5, and the version that replaces older ones. */
+    /** The first version of Surefire and Failsafe that supports JUnit 5, and the version that replaces older ones. */
     private static final ComparableVersion KNOWS_JUNIT_5 = new ComparableVersion("2.22.0");
     private static final String RECENT_SUREFIRE = "3.5.4";
 
-    /** The settings for one JVM that runs no test. A plugin gets those that it knows. */
+    /** Settings for a single JVM that runs no tests. Each plugin receives only the settings it supports. */
     private static final Map<String, String> FOR_PROBE = Map.of(
             "forkCount", "1", "reuseForks", "true", "forkMode", "once", "useModulePath", "false",
             "failIfNoTests", "false", "failIfNoSpecifiedTests", "false", "printSummary", "false",
             "disableXmlReport", "true", "testFailureIgnore", "false");
 
-    /** The parameters that name the files of the plugin's own results, which must stay as they are. */
+    /** The parameters that name the plugin's own result files, which must not be modified. */
     private static final List<String> RESULT_FILES = List.of("reportsDirectory", "summaryFile");
 
-    /** @param goals the goals that run tests, by the keys of their plugins */
+    /** @param goals the goals that run tests, by plugin key */
     static List<TestRunner> of(MavenProject project, Map<String, String> goals) {
         List<TestRunner> runners = new ArrayList<>();
         for (Plugin plugin : project.getBuildPlugins()) {
@@ -64,18 +64,20 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
         return runners;
     }
 
-    /** Returns a recent version for a Surefire that would not recognize the tests, such as the default of Maven 3.8. */
+    /**
+     * Returns a recent version if the project's Surefire would not recognize the tests, as with the Maven 3.8 default.
+     */
     private static String version(Plugin plugin, MavenProject project) {
         Set<String> libraries = libraries(project);
-        // A recent Surefire would run only the tests of the JUnit Platform.
+        // A recent Surefire would run only the JUnit Platform tests.
         boolean allOnPlatform = libraries.contains("junit-jupiter-api") && !libraries.contains("testng")
                 && (!libraries.contains("junit") || libraries.contains("junit-vintage-engine"));
         return allOnPlatform && lacksPlatform(plugin) ? RECENT_SUREFIRE : plugin.getVersion();
     }
 
     /**
-     * Returns this runner with a Surefire that knows JUnit 5, if it has an older one and the project has JUnit 5. The
-     * project then has JUnit 4 too, which may only be a dependency of a library such as Testcontainers.
+     * Returns this runner with a Surefire version that supports JUnit 5, if the project uses JUnit 5 with an older
+     * version. Such a project also has JUnit 4, which may only be a dependency of a library such as Testcontainers.
      */
     Optional<TestRunner> forJunit5(MavenProject project) {
         return Optional.of(new TestRunner(plugin, RECENT_SUREFIRE, goal, id)).filter(recent -> !recent.equals(this)
@@ -86,14 +88,14 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
         return project.getArtifacts().stream().map(Artifact::getArtifactId).collect(Collectors.toSet());
     }
 
-    /** An old Surefire gets a provider for JUnit 5 as a dependency. */
+    /** Old Surefire versions take the JUnit 5 provider as a plugin dependency. */
     private static boolean lacksPlatform(Plugin plugin) {
         return plugin.getGroupId().equals("org.apache.maven.plugins")
                 && new ComparableVersion(plugin.getVersion()).compareTo(KNOWS_JUNIT_5) < 0
                 && plugin.getDependencies().isEmpty();
     }
 
-    /** Returns false for the usual ways to switch an execution off. */
+    /** Returns false for the usual ways of disabling an execution. */
     private static boolean isBound(String phase) {
         return phase == null || !List.of("", "none", "never").contains(phase);
     }

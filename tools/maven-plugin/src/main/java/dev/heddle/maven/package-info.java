@@ -1,5 +1,5 @@
 /**
- * The Maven plugin. Each goal runs the command line in a separate JVM with the project's test classpath, and turns
- * its JSON into reports.
+ * The Maven plugin. Each goal runs the CLI in a separate JVM with the project's test classpath, and turns
+ * its JSON output into reports.
  */
 package dev.heddle.maven;

@@ -96,7 +96,7 @@ public aspect Acting {
         ActorAdvice.threw(cell, thrown);
     }
 
-    /** Reports a journal that fails or rejects an event, because a persistent actor only logs the cause. */
+    /** Reports journal failures and rejected events, because a persistent actor only logs the cause. */
     @Advises(value = "akka.persistence.Eventsourced*",
             method = {"onRecoveryFailure", "onPersistFailure", "onPersistRejected"})
     before(Throwable cause) :

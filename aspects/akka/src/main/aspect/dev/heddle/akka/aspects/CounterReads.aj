@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Advice that gives each process its own copies of Akka's static counters. */
 public aspect CounterReads {
-    /** Replaces the counters of Scala objects. Their fields are static only from Scala 2.13 on. */
+    /** Replaces the counters in Scala objects. Their fields are static only from Scala 2.13 on. */
     @Advises(value = "akka.stream.impl.SeqActorNameImpl", method = {}, optional = true, countersIn = "akka.")
     Object around() : get(static AtomicInteger akka..*.*) || get(static AtomicLong akka..*.*)
             || (get(AtomicInteger *) || get(AtomicLong *)) && hasCounters() {

@@ -57,9 +57,7 @@ public aspect Dispatching {
         }
     }
 
-    /**
-     * Notes the first messages of a top-level actor, which wait in a temporary cell, until its guardian has started it.
-     */
+    /** Records the first messages to a top-level actor, which wait in a temporary cell until its guardian starts it. */
     @Advises(value = "akka.actor.UnstartedCell", method = "sendMessage")
     before(UnstartedCell receiver, Envelope envelope) :
             execution(void UnstartedCell.sendMessage(Envelope)) && this(receiver) && args(envelope) {

@@ -4,9 +4,9 @@ import dev.heddle.akka.runtime.AkkaLog;
 import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.loading.Advises;
 
-/** Advice that adds the application's log to the record of the execution instead of printing it. */
+/** Advice that adds the application's log output to the execution record instead of printing it. */
 public aspect LogCalls {
-    /** Records the events of the standard output logger, which is the only logger of a system under test. */
+    /** Records the events of the standard output logger, which is the only logger in a system under test. */
     @Advises(value = "akka.event.Logging$StdOutLogger", method = "print")
     void around(Object event) : execution(void akka.event.Logging.StdOutLogger.print(Object))
             && within(akka.event.Logging.StdOutLogger) && this(akka.event.Logging.StandardOutLogger) && args(event) {

@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigValue;
 import dev.heddle.akka.actor.ExplanationAdvice;
 import dev.heddle.loading.Advises;
 
-/** Advice that only explanations need: on the places where a message ends, and on the settings of timeouts. */
+/** Advice needed only for explanations: it records where messages end up, and timeout settings. */
 public aspect Noting {
     @Advises(value = "akka.event.SubchannelClassification", method = "publish", optional = true)
     before(Object event) : execution(void akka.event.SubchannelClassification.publish(Object))
@@ -33,7 +33,7 @@ public aspect Noting {
         ExplanationAdvice.stops();
     }
 
-    /** Notes an overflow. A stage asks its strategy for a level each time that it is about to drop an element. */
+    /** Records an overflow. A stage asks its strategy for a log level whenever it is about to drop an element. */
     @Advises(value = "akka.stream.OverflowStrategies$Drop*", method = "logLevel", optional = true)
     before(Object strategy) : execution(int akka.stream..*Drop*.logLevel()) && this(strategy) {
         ExplanationAdvice.overflows(strategy);

@@ -9,7 +9,7 @@ import org.aspectj.lang.reflect.MethodSignature;
 import scala.util.Success;
 
 /**
- * Advice that gives persistent actors and leases a simulated database instead of the application's. Names of types end
+ * Advice that gives persistent actors and leases a simulated database instead of the application's. Type names end
  * with a wildcard, because their library may be missing.
  */
 public aspect PersistenceCalls {
@@ -22,8 +22,8 @@ public aspect PersistenceCalls {
     }
 
     /**
-     * Begins a new handler for each command. After a write, a typed actor handles stashed commands in the same call as
-     * the journal's answer.
+     * Starts a new handler for each command. After a write, a typed actor handles stashed commands in the same call as
+     * the journal's reply.
      */
     @Advises(value = {"akka.persistence.typed.internal.Running$HandlingCommands",
         "akka.persistence.typed.state.internal.Running$HandlingCommands"}, method = "onCommand")

@@ -5,7 +5,7 @@ import dev.heddle.akka.process.RemotingAdvice;
 import dev.heddle.loading.Advises;
 import scala.Option;
 
-/** Advice that replaces the transport between the nodes of a cluster. Akka Remote may be missing on the classpath. */
+/** Advice that replaces the transport between cluster nodes. Akka Remote may be missing from the classpath. */
 public aspect Remoting {
     /**
      * Creates the simulated transport instead of Akka's. The advice cannot return it, because the result must have the

@@ -18,7 +18,7 @@ import java.net.URL;
 import java.util.function.Supplier;
 import java.util.jar.Manifest;
 
-/** Advice on the start and the end of an actor system, and on the actors that Akka creates for itself. */
+/** Advice on actor system startup and termination, and on the actors that Akka creates for itself. */
 public aspect Systems {
     @Advises(value = "akka.actor.ActorSystemImpl", method = "<init>")
     before() : execution(ActorSystemImpl.new(..)) {
@@ -63,7 +63,7 @@ public aspect Systems {
         return proceed(supervisor, child) || SharedAdvice.endsNode(supervisor, child);
     }
 
-    /** Starts no loggers in a scenario, whose systems log to the record of the execution. */
+    /** Starts no loggers in a scenario, whose systems log to the execution record. */
     @Advises(value = "akka.actor.LocalActorRefProvider", method = "startDefaultLoggers")
     void around() : call(void akka.event.LoggingBus+.startDefaultLoggers(..)) && within(LocalActorRefProvider) {
         if (!ActorHost.runsScenario()) {
@@ -100,7 +100,7 @@ public aspect Systems {
         SharedAdvice.afterBackgroundWork();
     }
 
-    /** Records actors that the application starts with {@code systemActorOf}, to tell them from Akka's own. */
+    /** Records actors that the application starts with {@code systemActorOf}, to distinguish them from Akka's own. */
     @Advises(value = "akka.actor.typed.internal.adapter.ActorSystemAdapter", method = "systemActorOf")
     after() returning (Object actor) : execution(* akka.actor.typed..ActorSystemAdapter.systemActorOf(..)) {
         ProcessAdvice.startedActor(actor);

@@ -7,7 +7,7 @@ import dev.heddle.jvm.SimulatedThread;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The adapter's state of one thread: the actor that it runs, and the message or timer that it is passing on. */
+/** The adapter's per-thread state: the running actor, and the message or timer being forwarded. */
 public final class Activity {
     private final SimulatedThread thread;
     /** A stack of the values that {@link #leave} restores: for each nested handler, an actor and then an owner. */
@@ -22,7 +22,7 @@ public final class Activity {
     public static final class Handler {
         private Endpoint client;
 
-        /** Returns the client that the handler has answered, or null. */
+        /** Returns the client that the handler has replied to, or null. */
         public Endpoint client() {
             return client;
         }
@@ -32,7 +32,7 @@ public final class Activity {
         this.thread = thread;
     }
 
-    /** Returns the activity of the calling thread, or null if it runs no code under test. */
+    /** Returns the activity of the calling thread, or null if it is not running code under test. */
     public static Activity current() {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && thread.attachment() == null) {
@@ -42,7 +42,7 @@ public final class Activity {
     }
 
     /**
-     * Runs code that passes an arrived message or a fired timer on to an actor. The first message that the code sends
+     * Runs code that forwards an incoming message or a fired timer to an actor. The first message that the code sends
      * within the node reuses the engine's record {@code arrived}, instead of getting a new record.
      */
     public static void passOn(Pending arrived, Runnable code) {
@@ -56,7 +56,7 @@ public final class Activity {
         }
     }
 
-    /** Returns and clears the message or timer that is being passed on to this node. Returns null if there is none. */
+    /** Returns and clears the message or timer that is being forwarded to this node. Returns null if there is none. */
     Pending takeArriving(Node node) {
         Pending taken = arriving != null && arriving.receiver().node() == node ? arriving : null;
         arriving = taken == null ? arriving : null;
@@ -86,12 +86,12 @@ public final class Activity {
         beginHandler();
     }
 
-    /** Starts a new run of a handler: the next call of {@link #handler} returns a new object. */
+    /** Starts a new handler run: the next call to {@link #handler} returns a new object. */
     public void beginHandler() {
         handler = null;
     }
 
-    /** Returns the current run of a handler, and creates it on first use. */
+    /** Returns the current handler run, creating it on first use. */
     public Handler handler() {
         handler = handler == null ? new Handler() : handler;
         return handler;
@@ -101,7 +101,7 @@ public final class Activity {
         handler().client = client;
     }
 
-    /** Sets the key of the typed actor's timer that is armed next, and returns the previous key or null. */
+    /** Sets the key of the next typed-actor timer to be armed, and returns the previous key or null. */
     public Object timerKey(Object key) {
         Object previous = timerKey;
         timerKey = key;

@@ -21,7 +21,7 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import java.util.concurrent.Executor;
 
-/** The methods that the advice on actors and dispatchers calls. */
+/** The methods called by the actor and dispatcher advice. */
 public final class ActorAdvice {
     private ActorAdvice() {}
 
@@ -35,7 +35,7 @@ public final class ActorAdvice {
         return host == null || host.admits(receiver, envelope, activity("sent a message"));
     }
 
-    /** Returns the activity of the calling thread, which must run code of the simulation. */
+    /** Returns the activity of the calling thread, which must be running inside the simulation. */
     private static Activity activity(String action) {
         Activity activity = Activity.current();
         if (activity == null) {
@@ -44,7 +44,7 @@ public final class ActorAdvice {
         return activity;
     }
 
-    /** Called before a system message is enqueued, or a message is kept for an actor that has not started. */
+    /** Called before a system message is enqueued, or a message is buffered for an actor that has not started. */
     public static void addresses(Cell receiver, Object message) {
         ActorHost host = ActorHost.current();
         if (host != null) {
@@ -55,7 +55,7 @@ public final class ActorAdvice {
         }
     }
 
-    /** Called after a message or system message was enqueued. */
+    /** Called after a message or system message is enqueued. */
     public static void sent(ActorCell receiver) {
         ScheduledMailbox mailbox = ((ControlledCell) receiver).scheduledMailbox();
         if (mailbox != null) {
@@ -117,7 +117,7 @@ public final class ActorAdvice {
         }
     }
 
-    /** Called after an actor has handled a message or a system message, also if it threw an exception. */
+    /** Called after an actor has handled a message or a system message, even if it threw an exception. */
     public static void leaves(ActorCell cell) {
         Activity activity = Activity.current();
         if (activity != null && activity.actor() != null && activity.actor().cell() == cell) {
@@ -149,7 +149,7 @@ public final class ActorAdvice {
     }
 
     /**
-     * Called before a method of a context that only its actor may call. Another thread may call it while a handler
+     * Called before a context method that only the owning actor may call. Another thread may call it while a handler
      * runs, because the handler may wait for that thread.
      */
     public static void usesContext(ActorCell cell, String method) {
@@ -157,7 +157,7 @@ public final class ActorAdvice {
         if (mailbox == null || !mailbox.actor().isApplication()) {
             return;
         }
-        // A test kit can run a handler directly, which only the current message shows.
+        // A test kit can run a handler directly, which is detectable only from the current message.
         boolean idle = !mailbox.actor().isInHandler() && cell.currentMessage() == null;
         if (idle && SimulatedThread.currentOwner() != null) {
             SimulatedThread.current().reportForeignUse("the ActorContext, which only a handler of its actor may use",
@@ -176,7 +176,7 @@ public final class ActorAdvice {
         }
     }
 
-    /** Called when an exception leaves an actor's code. */
+    /** Called when an exception escapes from an actor's code. */
     public static void threw(ActorCell cell, Throwable thrown) {
         ActorHost host = host(cell.dispatcher());
         if (host != null && !host.runsTests()) {
@@ -186,7 +186,7 @@ public final class ActorAdvice {
         }
     }
 
-    /** Called when the journal of the running classic actor has failed, or has rejected an event. */
+    /** Called when the running classic actor's journal fails or rejects an event. */
     public static void journalFailed(Throwable cause) {
         ActorHost host = ActorHost.current();
         if (host == null || host.port.faultFree() || !StoreOutages.excuse(cause, host.port::remark)) {
@@ -194,7 +194,7 @@ public final class ActorAdvice {
         }
     }
 
-    /** Called when Akka catches an exception of the running actor, so that the actor's cell never sees it. */
+    /** Called when Akka catches an exception from the running actor, so that the actor's cell never sees it. */
     public static void supervised(Throwable thrown) {
         Activity activity = Activity.current();
         if (activity != null && activity.actor() != null) {

@@ -10,7 +10,7 @@ import java.util.List;
 /** A client whose address is an actor. */
 public record ActorClient(ActorRef ref) implements Client {
 
-    /** Returns the types of references. Akka Typed may be missing from the classpath. */
+    /** Returns the actor reference types. Akka Typed may be missing from the classpath. */
     public static Addresses addresses() {
         Client nobody = new ActorClient(Nobody$.MODULE$);
         try {

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
  * the nodes of a scenario either share one system, or each has its own.
  */
 public abstract class ActorHost {
-    /** The counters for code that runs in no process, such as the scenario's method. */
+    /** The counters for code that runs outside any process, such as the scenario method. */
     private static final StaticCounters OUTSIDE = new StaticCounters();
 
     protected final Port port;
@@ -39,23 +39,23 @@ public abstract class ActorHost {
     private ActorSystemImpl system;
 
     /**
-     * @param custom the scenario's function for the text of a message, or null
-     * @param corruptions the scenario's function for the variants of a message
+     * @param custom the scenario's function for rendering a message, or null
+     * @param corruptions the scenario's function for generating variants of a message
      */
-    @SuppressWarnings("this-escape") // Texts asks for names only once actors run.
+    @SuppressWarnings("this-escape") // Texts does not look up names until actors are running.
     protected ActorHost(SimulatedJvm jvm, Function<Object, String> custom, Function<Object, List<Object>> corruptions) {
         this.jvm = jvm;
         port = jvm.port();
         texts = new Texts(this::nameOf, custom, corruptions);
     }
 
-    /** Returns the host whose code the calling thread runs, or null. */
+    /** Returns the host whose code the calling thread is running, or null. */
     public static ActorHost current() {
         SimulatedThread thread = SimulatedThread.current();
         return thread == null ? null : (ActorHost) thread.process().attachment();
     }
 
-    /** Returns true if the calling thread runs a scenario, for which Heddle replaces loggers and plugins. */
+    /** Returns true if the calling thread is running a scenario, for which Heddle replaces loggers and plugins. */
     public static boolean runsScenario() {
         return current() != null && !current().runsTests();
     }
@@ -73,20 +73,22 @@ public abstract class ActorHost {
     /** Called before a message or a system message is enqueued. */
     protected void sends(Cell receiver, Object message) {}
 
-    /** Returns the process of a node's latest start. */
+    /** Returns a node's most recently started process. */
     public abstract SimulatedProcess process(Node node);
 
-    /** Returns the identity of a new actor: its node, its name in schedules, and if it belongs to the application. */
+    /**
+     * Returns the identity of a new actor: its node, its name in schedules, and whether it belongs to the application.
+     */
     protected abstract ActorIdentity identify(ActorCell cell);
 
     /**
-     * Returns the name in schedules for a path of an actor, an ask or a client.
+     * Returns the name used in schedules for the path of an actor, an ask or a client.
      *
      * @param address the part of the URI before the path, such as {@code akka://shop@n1:2551}, or an empty string
      */
     public abstract String nameOf(String address, String path);
 
-    /** Returns the reply that a client gets for a reply; see {@link Reply#error}. */
+    /** Converts a message to the reply that a client receives; see {@link Reply#error}. */
     protected abstract Reply reply(Object message, boolean error);
 
     /** Called before Akka enqueues a message. Returns true if the message goes to the network instead, or is lost. */
@@ -154,7 +156,7 @@ public abstract class ActorHost {
         return true;
     }
 
-    /** Returns the snapshot of a message for its text, or null if only its class is shown. */
+    /** Returns a snapshot for rendering a message, or null if only its class is shown. */
     protected Object snapshot(Object message) {
         return texts.state(message);
     }

@@ -11,7 +11,7 @@ public final class ActorIdentity {
     /** The number of calls that are running the actor's code. Calls nest if an actor invokes its own cell again. */
     int depth;
 
-    /** True while the actor handles a client's command, unless it has left the command unhandled. */
+    /** True while the actor is handling a client's command, unless it has left the command unhandled. */
     boolean handlesCommand;
 
     /**
@@ -37,12 +37,14 @@ public final class ActorIdentity {
         return application;
     }
 
-    /** Returns true for the actor that has the name of its node. */
+    /** Returns true for the actor that is named after its node. */
     public boolean isTop() {
         return endpoint != null && endpoint == endpoint.node().endpoint();
     }
 
-    /** Returns true if a handler has begun and not ended. Between two steps, such a handler waits or is preempted. */
+    /**
+     * Returns true if a handler has started but not finished. Between steps, such a handler is blocked or preempted.
+     */
     public boolean isInHandler() {
         return depth > 0;
     }

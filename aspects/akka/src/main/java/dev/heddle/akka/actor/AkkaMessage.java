@@ -11,15 +11,15 @@ import java.util.function.UnaryOperator;
 
 /** A message to an actor, in the network or in a mailbox. */
 public class AkkaMessage extends Message {
-    /** Null for a message within a node, which Akka has enqueued already. */
+    /** Null for a message within a node, which Akka has already enqueued. */
     private final Receiver receiver;
     private final Envelope envelope;
     private final Texts texts;
-    /** A snapshot of the message when it was sent, see {@link Texts#state}; null if only its class is shown. */
+    /** A snapshot of the message at send time (see {@link Texts#state}); null if only its class is shown. */
     private Object state;
     private boolean internal;
     /**
-     * True if a change of the message is allowed, or is not checked. The copies of a duplicated message, for example,
+     * True if mutating the message is allowed or is not checked. The copies of a duplicated message, for example,
      * share an object, unlike copies on a real network.
      */
     private boolean mayChange;
@@ -50,7 +50,7 @@ public class AkkaMessage extends Message {
     }
 
     /**
-     * Takes the snapshot of a local message, unless it is a part of Akka's own protocols.
+     * Takes a snapshot of a local message, unless it is part of Akka's own protocols.
      *
      * @param checked true to report the message if it changes before it is handled
      */

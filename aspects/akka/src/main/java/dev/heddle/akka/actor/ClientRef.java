@@ -7,13 +7,13 @@ import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.harness.delivery.Endpoint;
 
 /**
- * The reply address of one client command. Every message sent to it is a reply to that command and arrives at once.
+ * The reply address of one client command. Every message sent to it is a reply to that command and arrives immediately.
  *
- * <p>All addresses of a client are equal, because they stand for one client. Only the instance identifies the command.
- * In a cluster, the path also contains the number of the command, so that other nodes can answer it.
+ * <p>All addresses of a client are equal, because they represent the same client. Only the instance identifies the
+ * command. In a cluster, the path also contains the command number, so that other nodes can reply.
  */
 public final class ClientRef extends AddressRef {
-    /** The name of the parent of all clients, and its path. */
+    /** The name and path of the parent of all clients. */
     public static final String PARENT = "clients";
     public static final String PATH = "/" + PARENT + "/";
 

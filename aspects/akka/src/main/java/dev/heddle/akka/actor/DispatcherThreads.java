@@ -26,12 +26,12 @@ public final class DispatcherThreads {
     private final boolean fullNames;
     private Threads[] byNode = {};
     private ExecutorServiceDelegate configured;
-    /** Null if the real executor runs. */
+    /** Null if the real executor is used. */
     private Pool.Kind kind;
 
     private record Threads(SimulatedProcess process, Executor executor) {}
 
-    /** @param fullNames true if the names of threads begin with that of the actor system, which tests may check */
+    /** @param fullNames true if thread names start with the actor system's name, which tests may check */
     public DispatcherThreads(MessageDispatcher dispatcher, boolean fullNames) {
         this.fullNames = fullNames;
         this.dispatcher = dispatcher;
@@ -60,7 +60,7 @@ public final class DispatcherThreads {
                 : null;
     }
 
-    /** Returns the prefix of the threads' names. */
+    /** Returns the thread name prefix. */
     private String name() {
         return fullNames
                 ? dispatcher.configurator().prerequisites().settings().name() + "-" + dispatcher.id()
@@ -84,7 +84,7 @@ public final class DispatcherThreads {
         return ((ExecutorServiceFactory) Internals.read(configured, "factory")).createExecutorService();
     }
 
-    /** Returns the pool of a process, or null if a real executor runs. */
+    /** Returns the pool of a process, or null if a real executor is used. */
     public Pool pool(SimulatedProcess process) {
         if (dispatcher instanceof Dispatcher) {
             configure();

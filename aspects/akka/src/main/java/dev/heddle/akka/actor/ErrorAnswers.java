@@ -4,21 +4,21 @@ import akka.actor.Status;
 import dev.heddle.system.reflection.Internals;
 import scala.util.Try;
 
-/** The replies that only say that the system has failed. */
+/** The replies that only indicate a system failure. */
 final class ErrorAnswers {
     private static final String STATUS_REPLY = "akka.pattern.StatusReply";
 
     private ErrorAnswers() {}
 
     /**
-     * Returns true for a failure with an exception. An error of a {@code StatusReply} that has only a string is the
-     * application's own refusal, such as "sold out".
+     * Returns true for a failure with an exception. A {@code StatusReply} error that contains only a string is an
+     * application-level rejection, such as "sold out".
      */
     static boolean isError(Object answer) {
         if (answer instanceof Status.Failure || answer instanceof Throwable || answer instanceof scala.util.Failure) {
             return true;
         } else if (answer.getClass().getName().equals(STATUS_REPLY)) {
-            // Compare by name, because the first versions of Akka 2.6 do not have these classes.
+            // Compare by name, because early versions of Akka 2.6 do not have these classes.
             Try<?> status = Internals.read(answer, Try.class);
             return status.isFailure() && !status.failed().get().getClass().getName().startsWith(STATUS_REPLY);
         }

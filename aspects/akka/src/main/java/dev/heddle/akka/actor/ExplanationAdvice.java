@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The methods that the advice for explanations calls. They do nothing unless an execution is being explained. */
+/** The methods called by the explanation advice. They do nothing unless an execution is being explained. */
 public final class ExplanationAdvice {
     private static final Pattern DURATION =
             Pattern.compile("\\d+(\\.\\d+)? ?(ms|millis|(milli)?seconds?|s|m|minutes?|h|hours?)");
@@ -44,14 +44,14 @@ public final class ExplanationAdvice {
         }
     }
 
-    /** Called when an exception leaves an actor of a test, which is no violation by itself. */
+    /** Called when an exception escapes from an actor in a test, which is not in itself a violation. */
     static void threw(Throwable thrown) {
         if (isWanted()) {
             note(Note.Kind.LOSS, texts -> Clause.of("throws %s", texts.normalize(StableText.of(thrown))));
         }
     }
 
-    /** Called before an event is published, which may be the report of a lost message. */
+    /** Called before an event is published. The event may report a lost message. */
     public static void publishes(Object event) {
         if (event instanceof AllDeadLetters dead && isWanted() && Texts.isOwn(dead.message())) {
             note(Note.Kind.LOSS, texts -> describe(dead, texts.text(texts.state(dead.message())),
@@ -70,7 +70,7 @@ public final class ExplanationAdvice {
                 : Clause.of(Clause.Type.DEAD_LETTER, "loses %s as a dead letter to %s", message, receiver);
     }
 
-    /** Called before an ask gets its reply. */
+    /** Called before an ask receives its reply. */
     public static void replies(Object message) {
         if (message != null && isWanted()
                 && (!Texts.isInternal(message) || message.getClass().getName().contains(".Status"))) {
@@ -87,22 +87,22 @@ public final class ExplanationAdvice {
         does(Clause.Type.STOP, "stops");
     }
 
-    /** Notes an action that matters only if the running actor belongs to the application. */
+    /** Records an action that matters only if the running actor belongs to the application. */
     static void does(Clause.Type type, String template, Object... arguments) {
         if (isWanted() && Activity.current().actor() != null && Activity.current().actor().isApplication()) {
             StepNotes.note(Note.Kind.ACTION, () -> Clause.of(type, template, arguments));
         }
     }
 
-    /** Called when the buffer of a stream is full, and drops elements. */
+    /** Called when a stream's buffer is full and drops elements. */
     public static void overflows(Object strategy) {
         StepNotes.note(Note.Kind.LOSS,
                 () -> Clause.of("drops an element, because the buffer of a stream is full (%s)", Texts.kind(strategy)));
     }
 
     /**
-     * Notes the read of a duration. Returns the value that the reader gets, which is prolonged if the explanation is
-     * testing whether this setting matters.
+     * Records that a duration was read. Returns the value that the reader sees, which is increased if the explanation
+     * is testing whether this setting matters.
      */
     public static ConfigValue reads(String path, ConfigValue value) {
         if (value.valueType() != ConfigValueType.STRING || !isWanted()

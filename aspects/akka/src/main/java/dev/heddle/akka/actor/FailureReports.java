@@ -16,10 +16,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The rules by which the failures of actors are reported to the engine. */
+/** The rules for reporting actor failures to the engine. */
 final class FailureReports {
     private static final Set<String> TYPED_WRAPPERS = Set.of("TypedActorFailedException", "UnstashException");
-    /** The messages with which a shard restarts if its store of remembered entities times out or has stopped. */
+    /** The messages with which a shard restarts if its remember-entities store times out or has stopped. */
     private static final Pattern SHARD_RESTARTS =
             Pattern.compile("Async write timed out after .*|Remember entities store .* crashed");
 
@@ -31,7 +31,7 @@ final class FailureReports {
         port = host.port;
     }
 
-    /** Reports an exception that left an actor's code. */
+    /** Reports an exception that escaped from an actor's code. */
     void threw(ActorIdentity actor, Throwable thrown) {
         actor.handlesCommand = false;
         if (isIntentional(thrown) || root(thrown) instanceof ProcessEnded) {
@@ -52,8 +52,8 @@ final class FailureReports {
 
     /**
      * Reports the failure of one of Akka's own actors, such as a journal, because nodes that need it would wait
-     * forever. If the actor cannot start although no fault has happened, the configuration is wrong. Any other failure
-     * counts as a failure of the node that the actor works for.
+     * forever. If the actor cannot start even though no fault has occurred, the configuration is wrong. Any other
+     * failure counts as a failure of the node that the actor works for.
      */
     private void systemActorFailed(ActorCell actor, Throwable thrown) {
         String name = host.nameOf("", ActorHost.pathOf(actor));
@@ -66,7 +66,7 @@ final class FailureReports {
         port.failed(new Failure(user.node().index(), name, root(thrown)));
     }
 
-    /** Returns true if Akka has refused its settings. A missing setting of the application is its own failure. */
+    /** Returns true if Akka rejected its settings. A missing application setting counts as an application failure. */
     private static boolean isInSettings(Throwable thrown, ActorIdentity actor) {
         return CauseChain.anyMatch(thrown, cause -> cause instanceof ConfigException && !actor.isApplication()
                 || cause instanceof ConfigurationException && !(cause instanceof NoClusterException));

@@ -7,12 +7,12 @@ import dev.heddle.harness.world.Census;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.Optional;
 
-/** An actor as something that can leak. */
+/** An actor that is tracked for leak detection. */
 public record LiveActor(InternalActorRef ref, Census census) implements Census.Item {
 
     private static final int DEPTH_OF_TOP_LEVEL = 2;
 
-    /** Returns an item for something that is expected to end with the running actor, such as its timer. */
+    /** Returns an item for a resource that is expected to end with the running actor, such as its timer. */
     public static Census.Item belonging(Census.Item item, Census census) {
         ActorIdentity owner = Activity.current().actor();
         return new Census.Item() {
@@ -43,7 +43,7 @@ public record LiveActor(InternalActorRef ref, Census census) implements Census.I
         return !ref.isTerminated();
     }
 
-    /** Returns true if the actor ends with an entity, or if it or a parent below the top level has a timeout. */
+    /** Returns true if the actor ends with an entity, or if it or an ancestor below the top level has a timeout. */
     @Override
     public boolean expires() {
         String path = ref.path().toStringWithoutAddress();
@@ -53,7 +53,9 @@ public record LiveActor(InternalActorRef ref, Census census) implements Census.I
                 || hasInnerParent && new LiveActor(ref.getParent(), census).expires();
     }
 
-    /** Counts the mailbox and the stash of a classic actor. The stash of a typed actor is always bounded. */
+    /**
+     * Counts the messages in the mailbox and in a classic actor's stash. The stash of a typed actor is always bounded.
+     */
     @Override
     public int backlog() {
         return identity().filter(ActorIdentity::isApplication).map(ActorIdentity::cell)

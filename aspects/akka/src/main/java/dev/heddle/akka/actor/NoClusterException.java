@@ -3,9 +3,9 @@ package dev.heddle.akka.actor;
 import akka.ConfigurationException;
 
 /**
- * Thrown to an actor that uses Akka Cluster. If there is no cluster, Akka itself throws a configuration exception,
- * which applications catch to continue without a cluster. The execution is rejected only if the exception is not
- * caught.
+ * An exception thrown in an actor that uses Akka Cluster. If there is no cluster, Akka itself throws a configuration
+ * exception, which applications catch to continue without a cluster. The execution is reported as unsupported only if
+ * the exception is not caught.
  */
 public final class NoClusterException extends ConfigurationException {
     private static final long serialVersionUID = 1;

@@ -41,13 +41,13 @@ final class Queues {
         return queue instanceof QueueBasedMessageQueue plain && !isShared(mailbox) ? plain.queue().peek() : null;
     }
 
-    /** Returns true if several actors take messages from the queue, as those of a balancing pool do. */
+    /** Returns true if several actors take messages from the queue, as in a balancing pool. */
     @SuppressWarnings("deprecation")
     private static boolean isShared(Mailbox mailbox) {
         return mailbox.dispatcher() instanceof BalancingDispatcher;
     }
 
-    /** Returns true if the queue keeps all messages, in the order of their arrival. */
+    /** Returns true if the queue keeps all messages in arrival order. */
     static boolean isPlain(Mailbox mailbox) {
         MessageQueue queue = mailbox.messageQueue();
         return !isShared(mailbox) && (queue instanceof AbstractNodeQueue

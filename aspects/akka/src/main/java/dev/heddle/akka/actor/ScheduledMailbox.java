@@ -19,14 +19,14 @@ import java.util.concurrent.Executor;
 /**
  * An actor's real mailbox, as the engine sees it.
  *
- * <p>Akka keeps the messages and decides their order. This class knows the engine's record of each message, so that it
- * can tell the engine what the actor would handle next. One turn handles one message, or all system messages.
+ * <p>Akka stores the messages and decides their order. This class tracks the engine's record of each message, so that
+ * it can tell the engine what the actor would handle next. One turn handles one message, or all system messages.
  */
 public final class ScheduledMailbox extends Job {
     private final ActorIdentity actor;
     private final ActorHost host;
     private final Port port;
-    /** The messages that have a record, in the order of their arrival. */
+    /** The messages that have a record, in arrival order. */
     private final Deque<Entry> entries = new ArrayDeque<>(1);
     /** The real mailbox while Akka has scheduled it to run, otherwise null. */
     private Mailbox mailbox;
@@ -34,9 +34,9 @@ public final class ScheduledMailbox extends Job {
     /** The process in whose pool or executor the mailbox waits, or null. */
     private SimulatedProcess waitsIn;
     private boolean deferred;
-    /** The number of messages that the actor has handled since it got its thread. */
+    /** The number of messages that the actor has handled since it acquired its thread. */
     private int handled;
-    /** True while a mailbox that has not used up its dispatcher's throughput is being scheduled again. */
+    /** True while a mailbox that has not used up its dispatcher's throughput is being rescheduled. */
     private boolean keepsThread;
     /** The task that represents the next turn, or null if that turn handles a recorded message. */
     private Task task;
@@ -96,7 +96,7 @@ public final class ScheduledMailbox extends Job {
         place();
     }
 
-    /** Called after a message or system message was enqueued, and after a node has crashed. */
+    /** Called after a message or system message is enqueued, and after a node crashes. */
     public void changed() {
         if (mailbox == null || deferred) {
             return;
@@ -109,11 +109,11 @@ public final class ScheduledMailbox extends Job {
         }
     }
 
-    /** Hands the mailbox to the threads of the node that its next turn works for. */
+    /** Hands the mailbox to the threads of the node on whose behalf its next turn runs. */
     private void place() {
         waitsIn = processOfNext();
         if (waitsIn == null) {
-            // The actor of a crashed node handles no more messages, but it has to stop.
+            // An actor on a crashed node handles no more messages, but it has to stop.
             deferred = actor.endpoint() == null || mailbox.hasSystemMessages();
             if (deferred) {
                 host.jvm().defer(this::runInBackground);
@@ -175,8 +175,7 @@ public final class ScheduledMailbox extends Job {
 
     /**
      * Returns true if this is a node's top-level actor and the running code does not belong to that node. System
-     * messages from such code represent events of the node itself, such as its start, so they take no step of their
-     * own.
+     * messages from such code represent node-level events, such as startup, so they do not take a separate step.
      */
     private boolean isCalledFromOutsideNode() {
         SimulatedThread thread = SimulatedThread.current();

@@ -11,25 +11,27 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** The failures by which a real persistence plugin reacts to faults. A correct application cannot avoid them. */
+/**
+ * The failures that a real persistence plugin raises in response to faults. A correct application cannot avoid them.
+ */
 final class StoreOutages {
     private static final Set<String> TYPED_WRAPPERS = Set.of("JournalFailureException", "DurableStateStoreException");
     private static final Set<String> TIMEOUTS = Set.of("RecoveryTimedOut", "R2dbcTimeoutException");
-    /** The SQLSTATEs of a conflict with another transaction, and of the timeouts of locks, statements and sessions. */
+    /** The SQLSTATEs for transaction conflicts and for lock, statement and session timeouts. */
     private static final Pattern OUTAGE_STATES = Pattern.compile("40001|HYT00|55P03|57014|25P0[34]|57P05");
     private static final String DUPLICATE_KEY = "23505";
     private static final String DEADLOCK = "40P01";
 
     private StoreOutages() {}
 
-    /** Returns true if a typed actor has thrown an exception because of its journal or store. */
+    /** Returns true if a typed actor threw an exception because of its journal or store. */
     static boolean isFromStore(Throwable thrown) {
         return TYPED_WRAPPERS.contains(thrown.getClass().getSimpleName());
     }
 
     /**
-     * Returns true if a fault can explain the failure of a journal or store. Leaves a remark if a mistake of the
-     * application could explain it too. Call it only after a fault.
+     * Returns true if a fault can explain the failure of a journal or store. Records a remark if an application bug
+     * could explain it too. Call it only after a fault.
      */
     static boolean excuse(Throwable failure, Consumer<Remark> remarks) {
         if (isOutage(failure)) {
@@ -44,7 +46,7 @@ final class StoreOutages {
                     "a deadlock or too many connections in a journal or store were blamed on a fault"));
             return true;
         } else if (SqlErrors.hasState(failure, Objects::isNull)) {
-            // A pool gives no state if it has closed the connection.
+            // A pool reports no SQLSTATE if it has closed the connection.
             remarks.accept(new Remark(Remark.Topic.SOUGHT,
                     "an SQLException without an SQLSTATE in a journal or store was blamed on a fault"));
             return true;

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /**
  * A cache of the values that Akka Cluster computes from a node's configuration each time another node joins. Computing
- * them takes longer than simulating a minute.
+ * them takes longer than simulating a minute of execution.
  */
 public final class ConfigResults {
     private final Config config;

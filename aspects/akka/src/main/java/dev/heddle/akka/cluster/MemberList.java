@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The members of a cluster, as one actor system knows them. Akka Cluster may be missing on the classpath. */
+/** The cluster members known to one actor system. Akka Cluster may be missing from the classpath. */
 public final class MemberList implements KnownMembers {
     /** The empty list, for a system without a cluster. */
     public static final MemberList NONE = new MemberList(null, null);
@@ -27,13 +27,13 @@ public final class MemberList implements KnownMembers {
         this.names = names;
     }
 
-    /** Returns true if an actor system has Akka Cluster. Only then may the other methods be called for it. */
+    /** Returns true if an actor system uses Akka Cluster. Only then may the other methods be called for it. */
     public static boolean isClustered(ExtendedActorSystem system) {
         return system.provider().getClass().getSimpleName().equals("ClusterActorRefProvider");
     }
 
     /**
-     * Returns the members that an actor system knows now.
+     * Returns the members currently known to an actor system.
      *
      * @param names returns the name of the node at an address
      */

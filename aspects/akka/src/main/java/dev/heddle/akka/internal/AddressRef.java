@@ -7,7 +7,7 @@ import akka.actor.MinimalActorRef;
 import akka.dispatch.sysmsg.SystemMessage;
 import scala.collection.Iterator;
 
-/** A reference that is only an address: no actor cell belongs to it. */
+/** A reference that is only an address, with no actor cell behind it. */
 public abstract class AddressRef extends InternalActorRef implements MinimalActorRef {
     private static final long serialVersionUID = 1;
 

@@ -13,7 +13,7 @@ import scala.concurrent.Promise$;
 import scala.util.Failure;
 import scala.util.Success;
 
-/** Conversions between the values of Scala and Java. The library for this differs between versions of Akka. */
+/** Conversions between Scala and Java values. The conversion library differs between Akka versions. */
 public final class Conversions {
     private Conversions() {}
 
@@ -34,7 +34,7 @@ public final class Conversions {
         return promise.future();
     }
 
-    /** Returns a Scala collection of any version as a list. */
+    /** Converts a collection from any Scala version to a list. */
     public static <T> List<T> list(scala.collection.Iterable<T> collection) {
         List<T> result = new ArrayList<>();
         for (scala.collection.Iterator<T> all = collection.iterator(); all.hasNext();) {

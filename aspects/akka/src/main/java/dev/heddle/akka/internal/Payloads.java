@@ -17,19 +17,19 @@ import dev.heddle.system.journal.StoredObject.Unserialized;
 import java.util.function.Supplier;
 import scala.util.Try;
 
-/** Conversions between the objects of one process and the form in which other processes get them. */
+/** Conversions between the objects of one process and the form in which other processes receive them. */
 public final class Payloads {
     private Payloads() {}
 
     public static StoredObject serialized(ActorSystem system, Object object) {
         Serialization serialization = SerializationExtension.get(system);
         Serializer serializer = serialization.findSerializerFor(object);
-        // Unlike Serializer.toBinary, this tells the serializer the actor system, which it needs for actor references.
+        // Unlike Serializer.toBinary, this gives the serializer the actor system, which it needs for actor references.
         byte[] bytes = serialization.serialize(object).get();
         return written(serializer.identifier(), Serializers.manifestFor(serializer, object), bytes);
     }
 
-    /** Returns the output of a serializer of the running process. */
+    /** Returns the output of a serializer in the running process. */
     public static StoredObject written(int serializer, String manifest, byte[] bytes) {
         return new Serialized(serializer, manifest, bytes, runningVersion());
     }
@@ -44,7 +44,7 @@ public final class Payloads {
     }
 
     /**
-     * Returns an object in the classes of an actor system. Passes on the exception of its serializer.
+     * Deserializes an object with an actor system's classes. Propagates any exception from the serializer.
      *
      * @param name returns the object's name in explanations, such as {@code event 3 of cart-1}
      */

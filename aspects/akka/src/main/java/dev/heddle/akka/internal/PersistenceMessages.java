@@ -3,7 +3,7 @@ package dev.heddle.akka.internal;
 import java.util.Set;
 import scala.Product;
 
-/** Predicates on the messages of Akka Persistence. They do not link to its library, which may be missing. */
+/** Predicates on Akka Persistence messages. They do not link against that library, which may be missing. */
 public final class PersistenceMessages {
     private static final String PACKAGE = "akka.persistence.";
     /** The replies to a recovering actor, which handles no other messages. */
@@ -38,7 +38,7 @@ public final class PersistenceMessages {
         return KINDS.get(message.getClass()) == Kind.RECOVERY;
     }
 
-    /** Returns the event that a reply to a write contains, or the message itself. */
+    /** Returns the event contained in a write reply, or the message itself. */
     public static Object withoutEnvelope(Object message) {
         return message == null || KINDS.get(message.getClass()) != Kind.WRITE_RESULT
                 ? message

@@ -8,7 +8,7 @@ import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.Field;
 import scala.Product;
 
-/** Access to the state of persistent actors. The library of Akka Persistence may be missing on the classpath. */
+/** Access to the state of persistent actors. The Akka Persistence library may be missing from the classpath. */
 public final class PersistentActors {
     private static final String TYPED = "akka.persistence.typed.";
     private static final String RUNNING = "Running$RunningState";

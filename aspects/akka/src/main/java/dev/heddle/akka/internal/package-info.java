@@ -1,2 +1,2 @@
-/** Access to internals of Akka, for the adapter and the simulated plugins. */
+/** Access to Akka internals, for the adapter and the simulated plugins. */
 package dev.heddle.akka.internal;

@@ -13,8 +13,9 @@ import dev.heddle.jdbc.H2Server;
 import dev.heddle.system.reflection.Internals;
 
 /**
- * The methods that the advice on Akka Persistence and on leases calls. The methods that create a plugin or a lease
- * return null if the application's own must run: outside of a simulation, or if the scenario has its server.
+ * The methods called by the Akka Persistence and lease advice. The methods that create a plugin or a lease
+ * return null if the application's own implementation must run: outside a simulation, or if the scenario includes its
+ * server.
  */
 public final class DatabaseAdvice {
     /** An {@link ActorHost} that gives its actors a simulated database. */
@@ -43,7 +44,7 @@ public final class DatabaseAdvice {
     }
 
     /**
-     * Returns the simulated provider of a read journal or of a store for durable states.
+     * Returns the simulated provider of a read journal or of a durable state store.
      *
      * @param registry the extension that asks for the provider
      * @param name the path of the plugin's configuration
@@ -92,7 +93,7 @@ public final class DatabaseAdvice {
         return pointsToDatabase(all, plugin) || all.hasPath(writer) && pointsToDatabase(all, all.getString(writer));
     }
 
-    /** Returns true if the settings of a plugin, or of the pool that it shares, name a database of the scenario. */
+    /** Returns true if the settings of a plugin, or of the pool that it shares, name a database in the scenario. */
     private static boolean pointsToDatabase(Config all, String plugin) {
         if (plugin.isEmpty()) {
             return false;
@@ -106,7 +107,7 @@ public final class DatabaseAdvice {
                         setting -> setting.getValue().unwrapped() instanceof String value && namesDatabase(value)));
     }
 
-    /** Returns true for the URL of the scenario's H2, and for a URL or driver of PostgreSQL if such a server runs. */
+    /** Returns true for the scenario's H2 URL, and for a PostgreSQL URL or driver if a PostgreSQL server is running. */
     private static boolean namesDatabase(String value) {
         return H2Server.hasDatabase(value)
                 || value.contains("postgres") && ActorHost.current().jvm().port().servers().containsKey("postgresql");

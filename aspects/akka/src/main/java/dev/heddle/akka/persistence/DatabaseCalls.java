@@ -20,16 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The requests of persistent actors to the simulated database. */
+/** The requests from persistent actors to the simulated database. */
 public final class DatabaseCalls {
-    /** The suffix of the endpoint from which the database answers an actor, as in {@code cart/journal}. */
+    /** The suffix of the endpoint from which the database replies to an actor, as in {@code cart/journal}. */
     private static final String JOURNAL = "/journal";
 
     private final ActorHost host;
     private final Port port;
     private final Database database;
     private final Map<Object, SimulatedQueries> readJournals = new IdentityHashMap<>();
-    /** The changes that are on their way to the database. */
+    /** The changes that are in flight to the database. */
     private final List<Write> pending = new ArrayList<>();
 
     public DatabaseCalls(ActorHost host, Database database) {
@@ -56,10 +56,10 @@ public final class DatabaseCalls {
     }
 
     /**
-     * Sends a request of the running actor to the database. It arrives as a separate event, and is lost if the node
-     * crashes before that.
+     * Sends a request from the running actor to the database. It arrives as a separate event, and is lost if the node
+     * crashes first.
      *
-     * @param text the request in schedules
+     * @param text the request's text in schedules
      * @param fails called instead of {@code arrives} if the request fails
      */
     void request(String text, Runnable arrives, Consumer<Throwable> fails) {
@@ -68,7 +68,7 @@ public final class DatabaseCalls {
             arrives.run();
             return;
         }
-        // Use a separate endpoint, so that answers can overtake messages that the actor sends to itself.
+        // Use a separate endpoint, so that replies can overtake messages that the actor sends to itself.
         Endpoint journal = port.endpoint(actor.node(), actor.name() + JOURNAL);
         port.submit(new ServiceExchange(host.process(actor.node()), journal, host.texts().normalize(text), () -> {
             Activity.current().beginHandler();
@@ -77,8 +77,8 @@ public final class DatabaseCalls {
     }
 
     /**
-     * Sends a request that stores a change, see {@link #request}. If the change is lost after the running handler has
-     * answered a client, {@code answers-are-durable} is violated.
+     * Sends a request that stores a change; see {@link #request}. If the change is lost after the running handler has
+     * replied to a client, {@code answers-are-durable} is violated.
      */
     void persist(String text, Runnable arrives, Consumer<Throwable> fails) {
         Endpoint actor = SimulatedThread.currentOwner();
@@ -133,13 +133,13 @@ public final class DatabaseCalls {
         return files ? node() + " " + persistenceId : persistenceId;
     }
 
-    /** Returns false for an event in the files of another node. */
+    /** Returns false for an event stored in another node's files. */
     boolean sees(StoredEvent event) {
         String persistenceId = event.header().persistenceId();
         return event.key().equals(persistenceId) || event.key().equals(node() + " " + persistenceId);
     }
 
-    /** Reports a request that the simulated database does not know, and returns the error that ends the caller. */
+    /** Reports a request that the simulated database does not support, and returns the error that aborts the caller. */
     static Error unknown(String plugin, String request) {
         return SimulatedThread.current().refuse("sent the simulated " + plugin + " a request that it does not know: "
                 + request, "use only the standard requests of Akka Persistence and its queries");

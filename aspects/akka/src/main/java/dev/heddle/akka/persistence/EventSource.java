@@ -14,16 +14,16 @@ import java.util.function.Supplier;
 
 /**
  * The stream of one query. It fetches events from the database when its consumer asks for more. Each fetch is an event
- * of the execution, so it takes time and can fail.
+ * in the execution, so it takes time and can fail.
  */
 final class EventSource {
 
     private final DatabaseCalls database;
     private final String text;
-    /** The time between two fetches of a live query, or null if the query ends with the events that exist now. */
+    /** The time between fetches of a live query, or null if the query ends with the events that exist now. */
     private final Duration interval;
 
-    /** The events that a query selects, and the elements that it makes of them. */
+    /** The events that a query selects, and the elements that it produces from them. */
     interface Selection {
 
         /** Returns the elements for an event; none if the query does not select it. */

@@ -11,7 +11,7 @@ public final class PluginSettings {
     private PluginSettings() {}
 
     /**
-     * Adds an empty section for each plugin that a configuration names but does not have. Akka reads that section
+     * Adds an empty section for each plugin that a configuration names but does not define. Akka reads that section
      * before Heddle can replace the plugin.
      *
      * @param config resolved settings

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The factory of read journals that have the classes of the application's plugin, but query the simulated database. */
+/**
+ * The factory for read journals that are instances of the application's plugin classes but query the simulated
+ * database.
+ */
 final class ReadJournals {
 
     private static final String PACKAGE = "akka.persistence.query.";
@@ -43,8 +46,8 @@ final class ReadJournals {
     }
 
     /**
-     * Returns an object of the plugin's own class, whose constructor has not run and whose methods an aspect
-     * redirects. If there is no such class, returns an object with all standard queries.
+     * Returns an instance of the plugin's own class, whose constructor has not run and whose methods an aspect
+     * redirects. If there is no such class, returns an object that implements all standard queries.
      */
     private static Object journal(Class<?> plugin, String api, SimulatedQueries queries) {
         Class<?> own = Stream.ofNullable(plugin).flatMap(type -> Stream.of(type.getMethods()))

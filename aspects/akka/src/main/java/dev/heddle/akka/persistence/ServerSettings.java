@@ -11,17 +11,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The test whether a plugin has its server in the scenario. Heddle then runs the plugin instead of replacing it. */
+/**
+ * A check for whether the scenario includes a plugin's server. If so, Heddle runs the plugin instead of replacing it.
+ */
 public final class ServerSettings {
     private static final Pattern IN_URL = Pattern.compile("//(?:[^/@]*@)?([\\w.-]+)(?::([0-9]{1,5}))?");
     private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+)(?::([0-9]{1,5}))?");
     private static final Pattern KEY_OF_ADDRESS = Pattern.compile("(?i).*(host|server|contact|address|endpoint)[^.]*");
-    /** The end of a key whose value names the environment variable with the real value. */
+    /** The suffix of a key whose value names the environment variable that holds the real value. */
     private static final String INDIRECT = "-env-name";
 
     private ServerSettings() {}
 
-    /** Returns true if the settings of a plugin have the address of a server of the scenario. */
+    /** Returns true if a plugin's settings contain the address of a server in the scenario. */
     public static boolean nameServer(Config settings) {
         List<String> hosts = new ArrayList<>();
         Set<Integer> ports = new HashSet<>();
@@ -42,7 +44,7 @@ public final class ServerSettings {
         return hosts.stream().anyMatch(host -> SimulatedProcess.current().jvm().tcp().leadsToServer(host, ports));
     }
 
-    /** Returns true if an actor system has Cluster Bootstrap, whose method of discovery asks such a server. */
+    /** Returns true if an actor system uses Cluster Bootstrap with a discovery method that queries such a server. */
     public static boolean discoverByServer(Config all) {
         String ofBootstrap = "akka.management.cluster.bootstrap.contact-point-discovery.discovery-method";
         if (!all.hasPath(ofBootstrap)) {

@@ -43,7 +43,7 @@ import java.util.function.Function;
 /**
  * A journal that keeps events in the simulated database. It implements Akka's journal protocol.
  *
- * <p>Writes are events of the execution. An actor recovers in one step, because it handles no other messages until
+ * <p>Writes are events in the execution. An actor recovers in one step, because it handles no other messages until
  * then.
  */
 final class SimulatedJournal extends AddressRef {
@@ -142,7 +142,10 @@ final class SimulatedJournal extends AddressRef {
         }
     }
 
-    /** Stores the events of an atomic write: all, or none if one cannot be serialized. Returns the cause, or null. */
+    /**
+     * Stores the events of an atomic write: all of them, or none if any cannot be serialized. Returns the failure
+     * cause, or null.
+     */
     private Exception save(List<PersistentRepr> events) {
         try {
             events.stream().map(this::store).toList().forEach(database.database()::append);

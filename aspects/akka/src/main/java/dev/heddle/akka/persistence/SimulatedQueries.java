@@ -26,13 +26,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import scala.Option;
 
-/** The standard queries of Akka Persistence, on the simulated database. */
+/** The standard Akka Persistence queries, backed by the simulated database. */
 public final class SimulatedQueries {
 
     private static final String CURRENT = "current";
     private static final String REFRESH = "refresh-interval";
     private static final Duration DEFAULT_REFRESH = Duration.ofSeconds(1);
-    /** The high half of a UUID of version 1, without its time (RFC 9562). */
+    /** The high half of a version 1 UUID, without its timestamp (RFC 9562). */
     private static final long TIME_UUID = 0x1000;
 
     private final DatabaseCalls database;
@@ -46,7 +46,7 @@ public final class SimulatedQueries {
         this.config = config;
     }
 
-    /** Returns the result of a method of the read journal, in Java's or Scala's API. */
+    /** Returns the result of a read journal method, in the Java or Scala API. */
     public Object answer(Method method, Object[] arguments) {
         List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
         String name = method.getName();
@@ -62,7 +62,7 @@ public final class SimulatedQueries {
         return forScala(result, method.getReturnType());
     }
 
-    /** Returns a result in Java's API, or null if there is no query with this name and number of arguments. */
+    /** Returns a result for the Java API, or null if there is no query with this name and number of arguments. */
     private Object answer(String query, List<Object> values, EventSource events) {
         return switch (query) {
             case "eventsbypersistenceid/3" ->
@@ -129,7 +129,9 @@ public final class SimulatedQueries {
         return StoredEvents.read(event, system, Persistence.get(system).adaptersFor(journal));
     }
 
-    /** Returns the offset of an event. For Cassandra's plugin, it is a UUID whose timestamp is the event's position. */
+    /**
+     * Returns the offset of an event. For the Cassandra plugin, it is a UUID whose timestamp is the event's position.
+     */
     private Offset offset(int position) {
         return config.getString("class").contains("Cassandra")
                 ? Offset.timeBasedUUID(new UUID((long) position << Integer.SIZE | TIME_UUID, Long.MIN_VALUE))
@@ -147,7 +149,7 @@ public final class SimulatedQueries {
         throw DatabaseCalls.unknown("read journal", "events by tag from a " + offset.getClass().getSimpleName());
     }
 
-    /** Converts a result of Java's API if the method belongs to Scala's. */
+    /** Converts a Java API result if the method belongs to the Scala API. */
     private static Object forScala(Object result, Class<?> wanted) {
         if (wanted.isInstance(result) || wanted.isPrimitive()) {
             return result;

@@ -32,7 +32,7 @@ import scala.Option;
  * A snapshot store that keeps snapshots in the simulated database. It implements Akka's protocol.
  *
  * <p>As in real stores, a snapshot is serialized when the request arrives, so it contains changes that its actor makes
- * until then.
+ * in the meantime.
  */
 final class SimulatedSnapshots extends AddressRef {
     private static final long serialVersionUID = 1;

@@ -20,7 +20,7 @@ import scala.concurrent.Promise;
 import scala.concurrent.Promise$;
 import scala.util.Try;
 
-/** A store of durable states in the simulated database. */
+/** A durable state store in the simulated database. */
 final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableStateStoreProvider {
     private final DatabaseCalls database;
     private final ExtendedActorSystem system;
@@ -83,7 +83,7 @@ final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableS
         return new ForJava();
     }
 
-    /** The same store with Java's futures. */
+    /** The same store with Java futures. */
     private final class ForJava implements akka.persistence.state.javadsl.DurableStateUpdateStore<Object> {
         @Override
         public CompletionStage<akka.persistence.state.javadsl.GetObjectResult<Object>> getObject(String persistenceId) {

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 import scala.Option;
 import scala.collection.immutable.Map.Map1;
 
-/** The queries by slice. Akka has them since 2.6.18, so only this class links to them. */
+/** The by-slice queries. They were added in Akka 2.6.18, so only this class links against them. */
 final class SliceQueries {
 
     private final DatabaseCalls database;
     private final ExtendedActorSystem system;
     private final Function<StoredEvent, List<PersistentRepr>> adapted;
 
-    /** The division of all slices into ranges, whose type differs between Java's and Scala's API. */
+    /** The division of all slices into ranges, whose type differs between the Java and Scala APIs. */
     record Ranges(Persistence persistence, int count) {
 
         Object as(Class<?> wanted) {
@@ -41,7 +41,7 @@ final class SliceQueries {
         this.adapted = adapted;
     }
 
-    /** Returns a result in Java's API, or null if there is no query with this name and number of arguments. */
+    /** Returns a result for the Java API, or null if there is no query with this name and number of arguments. */
     Object answer(String query, List<Object> values, EventSource events) {
         return switch (query) {
             case "eventsbyslices/4" -> events.after(position((Offset) values.get(3)),
@@ -58,7 +58,7 @@ final class SliceQueries {
         };
     }
 
-    /** Returns the offset of the event with a persistence id and a sequence number. */
+    /** Returns the offset of the event with the given persistence id and sequence number. */
     private CompletionStage<Optional<Integer>> find(List<Object> values) {
         CompletableFuture<Optional<Integer>> found = new CompletableFuture<>();
         database.request("query event " + values, () -> found.complete(offsets().filter(offset -> {
@@ -77,7 +77,7 @@ final class SliceQueries {
         return database.database().timestampAt(offset);
     }
 
-    /** Returns the position of the last event that a reader with an offset has seen. */
+    /** Returns the position of the last event that a reader at the given offset has seen. */
     private long position(Offset offset) {
         if (offset instanceof Sequence sequence) {
             return sequence.value();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The conversion of the events in the database into Akka's events. */
+/** Conversions from stored events to Akka events. */
 final class StoredEvents {
     /** True if events and snapshots can have metadata, as they can since Akka 2.6.9. */
     static final boolean HAS_METADATA =
@@ -21,7 +21,7 @@ final class StoredEvents {
 
     private StoredEvents() {}
 
-    /** Returns the events that the adapters of a journal make of a stored event. */
+    /** Returns the events that a journal's adapters produce from a stored event. */
     static List<PersistentRepr> read(StoredEvent event, ActorSystem system, EventAdapters adapters) {
         EventHeader header = event.header();
         Supplier<String> name = () -> "event " + header.sequenceNr() + " of " + header.persistenceId();

@@ -1,2 +1,2 @@
-/** The simulated database of persistent actors, behind the plugins of Akka Persistence. */
+/** The simulated database for persistent actors, which backs the Akka Persistence plugins. */
 package dev.heddle.akka.persistence;

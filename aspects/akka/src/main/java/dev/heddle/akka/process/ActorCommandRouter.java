@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import scala.collection.immutable.Map.Map1;
 
-/** The router of clients' commands to the actors of one process. */
+/** A router that delivers client commands to the actors of one process. */
 final class ActorCommandRouter {
     private final ActorSystems systems;
     private final ClientMessages messages;
@@ -35,7 +35,7 @@ final class ActorCommandRouter {
         this.messages = messages;
     }
 
-    /** Lets the actors of a new system, and other nodes, answer the clients of this process. */
+    /** Lets the actors of a new system, and other nodes, reply to the clients of this process. */
     void connect(ClientRefs refs) {
         ActorRefProvider provider = refs.provider();
         clients.put(provider, refs);
@@ -43,7 +43,7 @@ final class ActorCommandRouter {
                 .registerExtraNames(new Map1<>(ClientRef.PARENT, refs));
     }
 
-    /** Chooses the actor for commands without a path. If the object is not an actor, the guardian gets them. */
+    /** Chooses the actor for commands without a path. If the object is not an actor, the guardian receives them. */
     void choose(Object actor) {
         entry = actor instanceof ActorRef classic ? classic : actor == null ? null : classic(actor);
     }
@@ -69,7 +69,7 @@ final class ActorCommandRouter {
             Activity.passOn(arriving ? arrived : null,
                     () -> receiver.tell(messages.message(command, new ActorClient(client)), client));
             if (!(receiver instanceof ActorRefWithCell)) {
-                // A stream's stage has no handler that could report this.
+                // A stream stage has no handler that could report this.
                 SimulatedProcess process = SimulatedProcess.current();
                 process.jvm().port().handledCommand(process.node());
             }
@@ -77,7 +77,7 @@ final class ActorCommandRouter {
         return receiver != null;
     }
 
-    /** Returns the actor with a path, or null if there is none yet. */
+    /** Returns the actor at the given path, or null if there is none yet. */
     private InternalActorRef receiver(String path) {
         if (path.isEmpty() && entry != null) {
             return (InternalActorRef) entry;

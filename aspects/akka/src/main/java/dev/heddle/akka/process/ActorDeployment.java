@@ -8,7 +8,7 @@ import dev.heddle.system.process.ProcessHost;
 import dev.heddle.system.process.ProcessPlugin;
 import java.util.List;
 
-/** The settings that the actor systems of one classpath keep from one process to the next. */
+/** The settings that actor systems with the same classpath reuse from one process to the next. */
 public final class ActorDeployment implements Deployment {
     private final Definition definition;
     private final List<NodeConfigs> configsByNode;

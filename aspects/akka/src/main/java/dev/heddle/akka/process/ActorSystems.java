@@ -18,7 +18,7 @@ final class ActorSystems {
     private final NodeConfigs nodeConfigs;
     private final NodeAddresses addresses;
     private final List<ActorSystemImpl> started = new ArrayList<>();
-    /** The configurations by the names of their systems, in the order of their creation. */
+    /** The configurations by system name, in creation order. */
     private final Map<String, NodeConfigs.Configuration> configurations = new LinkedHashMap<>();
     private ActorSystemImpl clustered;
 
@@ -47,17 +47,17 @@ final class ActorSystems {
         clustered = MemberList.isClustered(system) ? system : clustered;
     }
 
-    /** Returns the systems that have not terminated, the oldest first. */
+    /** Returns the systems that have not terminated, oldest first. */
     List<ActorSystemImpl> running() {
         return started.stream().filter(system -> !system.whenTerminated().isCompleted()).toList();
     }
 
-    /** Returns the latest system that has Akka Cluster, or null. */
+    /** Returns the latest system that uses Akka Cluster, or null. */
     ActorSystemImpl clustered() {
         return clustered;
     }
 
-    /** Returns the cache for the configuration of the cluster, or null during the node's first start. */
+    /** Returns the cache for the cluster configuration, or null during the node's first start. */
     ConfigResults configResults() {
         return clustered == null ? null : configurations.get(clustered.name()).results();
     }

@@ -14,7 +14,7 @@ import scala.collection.Iterator;
 
 /**
  * The parent of all clients. It resolves {@code /clients/NAME/NUMBER}, the address of a client's command, when another
- * node answers it.
+ * node replies to it.
  */
 final class ClientRefs extends AddressRef {
     private static final long serialVersionUID = 1;

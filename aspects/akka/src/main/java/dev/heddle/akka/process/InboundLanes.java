@@ -11,17 +11,17 @@ import java.util.List;
 
 /**
  * The lanes in which Artery deserializes arriving messages in parallel. Each recipient has one lane, so messages to
- * different actors may overtake each other for a moment.
+ * different actors may briefly overtake each other.
  *
- * <p>Only messages to the application's own actors take a lane here. Such a message waits for a later step only if
- * another one was sent after it, or its lane is occupied. Any other message is passed on after all lanes have been
- * emptied, as a notification of an actor's death is in Artery.
+ * <p>Only messages to the application's own actors use a lane here. Such a message waits for a later step only if
+ * another one was sent after it, or its lane is occupied. Any other message is dispatched after all lanes have been
+ * drained, like a death watch notification in Artery.
  */
 final class InboundLanes {
     private final SimulatedProcess process;
     private final Port port;
     private final List<Waiting> waiting = new ArrayList<>();
-    /** The most recently sent message that takes a lane. */
+    /** The most recently sent message that uses a lane. */
     private Message latest;
 
     private record Waiting(Endpoint lane, Message message, Runnable dispatch) {}
@@ -31,15 +31,15 @@ final class InboundLanes {
         port = process.jvm().port();
     }
 
-    /** Called when another node sends a message that takes a lane. */
+    /** Called when another node sends a message that uses a lane. */
     void expect(Message message) {
         latest = message;
     }
 
     /**
-     * Passes an arriving message on, now or in a later step.
+     * Dispatches an incoming message, now or in a later step.
      *
-     * @param lane the recipient, or null if the message takes no lane
+     * @param lane the recipient, or null if the message does not use a lane
      */
     void arrive(Endpoint lane, Message message, Runnable dispatch) {
         if (lane != null && (message != latest || firstIn(lane) != null)) {
@@ -61,7 +61,7 @@ final class InboundLanes {
     /**
      * Dispatches a waiting message.
      *
-     * @param next null if the message has been passed on already
+     * @param next null if the message has already been dispatched
      */
     private void passOn(Waiting next) {
         if (next != null) {

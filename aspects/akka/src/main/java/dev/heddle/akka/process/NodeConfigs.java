@@ -10,11 +10,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 
-/** The configurations that a node's processes of one classpath have used. */
+/** The configurations that a node's processes have used with one classpath. */
 final class NodeConfigs {
 
     /**
-     * The number of configurations that are kept. The limit is needed because an application may have a different
+     * The maximum number of cached configurations. The limit is needed because an application may have a different
      * configuration at each start.
      */
     private static final int MAX_CONFIGS = 8;
@@ -24,7 +24,10 @@ final class NodeConfigs {
     private final Config overrides;
     private final Deque<Configuration> known = new ArrayDeque<>();
 
-    /** The configuration of one actor system. It is kept, because merging it takes longer than simulating a minute. */
+    /**
+     * The configuration of one actor system. It is cached, because merging it takes longer than simulating a minute of
+     * execution.
+     */
     static final class Configuration {
 
         final Config given;
@@ -42,7 +45,7 @@ final class NodeConfigs {
             remoting = new RemotingSettings(overridden);
         }
 
-        /** Returns the settings for an actor system with an address, which is null for a local system. */
+        /** Returns the settings for an actor system at the given address, which is null for a local system. */
         Config at(SystemAddress wanted) {
             if (complete == null || !Objects.equals(address, wanted)) {
                 address = wanted;
@@ -54,7 +57,7 @@ final class NodeConfigs {
             return complete;
         }
 
-        /** Keeps the settings of an actor system that has started, so that Akka need not merge them again. */
+        /** Caches the settings of an actor system that has started, so that Akka need not merge them again. */
         void keep(Config merged) {
             if (results == null) {
                 complete = merged;
@@ -72,7 +75,7 @@ final class NodeConfigs {
         this.overrides = overrides;
     }
 
-    /** Returns the application's configuration of a new actor system, with Heddle's settings. */
+    /** Returns the application's configuration for a new actor system, with Heddle's settings. */
     Configuration configure(Config given, ClassLoader loader) {
         // Compare by value, because Akka creates an equal object at each start.
         return known.stream().filter(one -> one.given.equals(given)).findFirst().orElseGet(() -> {

@@ -95,7 +95,7 @@ final class NodeHost extends RemotingHost
         environment.started(this);
     }
 
-    /** Returns the host whose code is running, or null if that code does not belong to a cluster's node. */
+    /** Returns the host whose code is running, or null if that code does not belong to a cluster node. */
     static NodeHost running() {
         return current() instanceof NodeHost host ? host : null;
     }
@@ -179,7 +179,9 @@ final class NodeHost extends RemotingHost
         return systems.clustered() != null && MemberList.hasLeft(systems.clustered());
     }
 
-    /** Returns true if the system of the cluster has terminated, or if all systems have and the process is idle. */
+    /**
+     * Returns true if the clustered system has terminated, or if all systems have terminated and the process is idle.
+     */
     @Override
     public boolean hasEnded(boolean idle) {
         List<ActorSystemImpl> running = systems.running();
@@ -206,7 +208,7 @@ final class NodeHost extends RemotingHost
         return router.hasEntry();
     }
 
-    /** Returns true for the ports of remoting and of Akka Management. */
+    /** Returns true for the remoting and Akka Management ports. */
     @Override
     public boolean usesPort(int number) {
         return addresses.isRemoting(node(), number) || systems.running().stream()
@@ -231,7 +233,7 @@ final class NodeHost extends RemotingHost
         ActorCell parent = cellOf(cell.parent());
         String parentType = parent == null ? "" : parent.props().actorClass().getName();
         String path = pathOf(cell);
-        // A manager has a second child, whose class is nested in its own.
+        // A manager has a second child, whose class is nested in the manager's class.
         boolean singleton = parentType.equals(SINGLETON_MANAGER) && !type.startsWith(SINGLETON_MANAGER);
         UniqueActor unique = parentType.equals(SHARD) ? new UniqueActor(UniqueActor.Kind.ENTITY, entity(path))
                 : singleton ? new UniqueActor(UniqueActor.Kind.SINGLETON, singleton(path)) : null;
@@ -241,9 +243,9 @@ final class NodeHost extends RemotingHost
                 : !type.startsWith("akka.");
         String name = nameOf(name(), systems.prefix(cell.system().name()), path);
         ActorIdentity actor = new ActorIdentity(cell, port.endpoint(node(), name), application);
-        // Only the replicator directly below /system has the application's data. The others belong to sharding.
+        // Only the replicator directly below /system holds the application's data. The others belong to sharding.
         boolean showsState = application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length();
-        // Sharding has singletons and children of its own, but the application's may be wrapped in Akka's actors.
+        // Sharding has its own singletons and children, but the application's may be wrapped in Akka actors.
         boolean own = application || path.startsWith(USER) || parentType.equals(SHARD) && type.startsWith(WRAPPERS);
         if (showsState || own && unique != null) {
             actors.add(new Running(actor, own ? unique : null));

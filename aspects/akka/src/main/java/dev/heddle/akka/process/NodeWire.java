@@ -30,9 +30,9 @@ import java.util.function.Function;
 /** The network between actor systems, as one process sees it. */
 final class NodeWire implements ProcessWire {
 
-    /** The time after which Artery tries again to reach a system that was not listening. */
+    /** The delay before Artery retries a system that was not listening. */
     private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** The time for which Artery keeps messages to an address at which nobody listens. */
+    /** The length of time that Artery keeps messages for an address with no listener. */
     private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final String USER = "/user";
 
@@ -95,7 +95,7 @@ final class NodeWire implements ProcessWire {
         at(to).receive(arrives, lane, arrived);
     }
 
-    /** Returns the transport of the actor system with a provider, or null if it has none. */
+    /** Returns the transport of the actor system with the given provider, or null if it has none. */
     Object transport(Object provider) {
         for (SystemWire wire : systems.values()) {
             if (wire.transport != null && wire.transport.provider() == provider) {
@@ -116,7 +116,7 @@ final class NodeWire implements ProcessWire {
         }
     }
 
-    /** Called when the main method has returned. Passes on the early messages. */
+    /** Called when the main method has returned. Delivers the early messages. */
     void listen() {
         List.copyOf(systems.values()).stream().filter(wire -> wire.transport != null).forEach(SystemWire::listen);
     }
@@ -133,7 +133,7 @@ final class NodeWire implements ProcessWire {
     final class SystemWire {
 
         final SystemAddress address;
-        /** The messages that arrived while the system was starting. Artery would keep them at their senders. */
+        /** The messages that arrived while the system was starting. Artery would buffer them on the sending side. */
         private final List<Consumer<RemoteSystem>> early = new ArrayList<>();
         private RemotingSettings settings;
         private SimulatedTransport transport;
@@ -144,8 +144,8 @@ final class NodeWire implements ProcessWire {
         }
 
         /**
-         * Returns true while the system occupies its port. A system that ends right after its start may never shut its
-         * transport down, but it frees the port.
+         * Returns true while the system occupies its port. A system that terminates right after starting may never shut
+         * its transport down, but it frees the port.
          */
         boolean isOpen() {
             return transport != null && !transport.isClosed() && !transport.system().whenTerminated().isCompleted();
@@ -180,7 +180,7 @@ final class NodeWire implements ProcessWire {
             ProcessWire receiver = peer(target);
             if (receiver != null) {
                 Endpoint lane = route == Route.ORDINARY ? laneOf(owner, to) : null;
-                // The systems of one process have a connection each.
+                // Each system in a process has its own connection.
                 String connection = (receiver == NodeWire.this ? "/connection-" + address.port() : "")
                         + (route == Route.CONTROL ? "/control" : "");
                 Endpoint from =
@@ -198,8 +198,8 @@ final class NodeWire implements ProcessWire {
         }
 
         /**
-         * Keeps a message until a node claims its address. An address that stays unclaimed is reported unless it is a
-         * seed's, because a cluster may have fewer nodes than seeds.
+         * Holds a message until a node claims its address. An address that stays unclaimed is reported unless it is a
+         * seed address, because a cluster may have fewer nodes than seeds.
          */
         private void keep(SystemAddress unknown, Runnable send) {
             long deadline = giveUpNanos(unknown);
@@ -220,7 +220,7 @@ final class NodeWire implements ProcessWire {
             if (process.hasPeers()) {
                 return port.nowNanos() + GIVE_UP_NANOS;
             }
-            // A system with another name accepts the connection, but never answers the handshake.
+            // A system with a different name accepts the connection, but never responds to the handshake.
             boolean accepted = systems.values().stream()
                     .anyMatch(other -> other.isOpen() && other.address.port() == unknown.port());
             return port.nowNanos() + (accepted ? settings.handshakeTimeout() : settings.reconnectTimeout()).toNanos();
@@ -248,7 +248,7 @@ final class NodeWire implements ProcessWire {
             }
         }
 
-        /** Passes a message on. If the system has ended, keeps the message for the next system at this address. */
+        /** Delivers a message. If the system has terminated, holds the message for the next system at this address. */
         private void pass(Consumer<RemoteSystem> arrives) {
             long deadline = port.nowNanos() + GIVE_UP_NANOS;
             if (listening && isOpen()) {

@@ -11,7 +11,7 @@ import dev.heddle.harness.schedule.ApplicationCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The methods that the advice on the processes of a cluster calls. They change nothing for other actor systems. */
+/** The methods called by the advice on cluster processes. They have no effect on other actor systems. */
 public final class ProcessAdvice {
     private ProcessAdvice() {}
 

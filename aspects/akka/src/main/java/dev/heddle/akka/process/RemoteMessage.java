@@ -5,10 +5,10 @@ import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import java.util.function.Consumer;
 
-/** A serialized message between two nodes of a cluster. */
+/** A serialized message between two cluster nodes. */
 final class RemoteMessage extends Message {
     private final Content content;
-    /** The state of the application's message when it was sent, or null for a message of Akka. */
+    /** The state of the application's message when it was sent, or null for Akka's own messages. */
     private final Object state;
     private final Consumer<Message> arrives;
 

@@ -11,7 +11,7 @@ import dev.heddle.akka.actor.ControlledDispatcher;
 import scala.Option;
 import scala.Product;
 
-/** The methods that the advice on Akka Remote calls. They change nothing for actor systems outside of a simulation. */
+/** The methods called by the Akka Remote advice. They have no effect on actor systems outside a simulation. */
 public final class RemotingAdvice {
 
     private RemotingAdvice() {}
@@ -21,7 +21,7 @@ public final class RemotingAdvice {
         return ActorHost.current() instanceof RemotingHost host ? host.connect(system, provider) : null;
     }
 
-    /** Returns the transport for the internals of a provider, which are its transport and its daemon; or null. */
+    /** Returns the transport for a provider's internals object (which holds its transport and daemon), or null. */
     public static Object transportIn(Object internals) {
         return ((Product) internals).productElement(1) instanceof InternalActorRef daemon
                 ? transport(daemon.provider())

@@ -13,9 +13,9 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The settings of Akka's remoting, for Artery or for the classic transport. */
+/** The Akka remoting settings, for Artery or the classic transport. */
 final class RemotingSettings {
-    /** Artery connects again three times, and doubles the pause each time. */
+    /** Artery reconnects three times, doubling the backoff each time. */
     private static final int BACKOFFS = 1 + 2 + 4;
 
     private final Config library;
@@ -43,7 +43,7 @@ final class RemotingSettings {
         return library.getString("actor.provider").matches("(?i).*cluster.*");
     }
 
-    /** Returns the configured address. Its host is empty if it is left to the machine, and its port may be 0. */
+    /** Returns the configured address. Its host is empty if the machine's default is used, and its port may be 0. */
     SystemAddress address(String systemName) {
         Config own = remote.getConfig(artery ? "artery.canonical" : "classic.netty.tcp");
         String host = own.getString("hostname");
@@ -67,7 +67,7 @@ final class RemotingSettings {
                 : List.of();
     }
 
-    /** Returns the function from a recipient to the size of the largest message for it, in bytes. */
+    /** Returns a function that maps a recipient to its maximum message size in bytes. */
     ToLongFunction<ActorPath> frameBytes() {
         long ordinary = remote.getBytes((artery ? "artery.advanced" : "classic.netty.tcp") + ".maximum-frame-size");
         long large = remote.getBytes("artery.advanced.maximum-large-frame-size");
@@ -79,22 +79,22 @@ final class RemotingSettings {
                 : ordinary;
     }
 
-    /** Returns the number of messages that can wait for the connection to one other system. */
+    /** Returns the capacity of the outbound message queue for each remote system. */
     int queueSize() {
         return artery ? remote.getInt("artery.advanced.outbound-message-queue-size") : Integer.MAX_VALUE;
     }
 
-    /** Returns the number of system messages to one other system that can wait for their acknowledgement. */
+    /** Returns the maximum number of unacknowledged system messages per remote system. */
     int systemMessageBufferSize() {
         return artery ? remote.getInt("artery.advanced.system-message-buffer-size") : Integer.MAX_VALUE;
     }
 
-    /** Returns the time for which Artery keeps a message if the peer does not answer the handshake. */
+    /** Returns how long Artery keeps a message if the peer does not respond to the handshake. */
     Duration handshakeTimeout() {
         return remote.getDuration("artery.advanced.handshake-timeout");
     }
 
-    /** Returns the time for which Artery keeps a message if the peer's port refuses each connection. */
+    /** Returns how long Artery keeps a message if the peer's port refuses every connection. */
     Duration reconnectTimeout() {
         Duration backoff = remote.getDuration("artery.advanced.outbound-restart-backoff");
         // Each attempt waits for the next handshake request. Artery counts only those that fail within the backoff.
@@ -103,19 +103,19 @@ final class RemotingSettings {
         return counted && pauses.compareTo(handshakeTimeout()) < 0 ? pauses : handshakeTimeout();
     }
 
-    /** Returns the time for which Artery still accepts the messages of a system that has announced its end. */
+    /** Returns how long Artery keeps accepting messages from a system that has announced its shutdown. */
     Duration shutdownFlushTimeout() {
         return remote.getDuration("artery.advanced.shutdown-flush-timeout");
     }
 
-    /** Returns true if the notice that an actor has stopped waits until the messages before it have arrived. */
+    /** Returns true if a death watch notification is held back until earlier messages have arrived. */
     boolean flushesBeforeDeathWatch() {
         String timeout = "artery.advanced.death-watch-notification-flush-timeout";
         return remote.hasPath(timeout) && !remote.getString(timeout).equals("off")
                 && !remote.getDuration(timeout).isZero();
     }
 
-    /** Returns true if a node that has left gracefully is told of its quarantine when it sends something. */
+    /** Returns true if a node that has left gracefully is notified of its quarantine when it sends a message. */
     boolean propagatesHarmlessQuarantine() {
         // Only newer versions of Pekko read the setting.
         return Stream.of(ArterySettings.class.getMethods())

@@ -7,10 +7,10 @@ import dev.heddle.akka.persistence.PluginSettings;
 import dev.heddle.api.ScenarioSpec;
 import java.util.List;
 
-/** The configuration of the actor systems of a scenario. */
+/** The configuration of a scenario's actor systems. */
 public final class ScenarioSettings {
 
-    /** The settings that switch off an actor system's loggers and shutdown hooks, and keep it from ending the JVM. */
+    /** The settings that disable an actor system's loggers and shutdown hooks, and keep it from exiting the JVM. */
     private static final String QUIET = """
             akka {
               # Heddle records the lines of this logger and starts no other.
@@ -25,7 +25,7 @@ public final class ScenarioSettings {
             }
             """;
 
-    /** The settings if all nodes share one actor system. */
+    /** The settings used when all nodes share one actor system. */
     private static final String ONE_SYSTEM = """
             akka {
               actor.provider = local
@@ -33,7 +33,7 @@ public final class ScenarioSettings {
             }
             """;
 
-    /** The settings if each node is a process. */
+    /** The settings used when each node is a process. */
     private static final String PROCESSES = """
             akka {
               java-flight-recorder.enabled = off
@@ -46,7 +46,7 @@ public final class ScenarioSettings {
             }
             """;
 
-    /** The settings if Heddle creates the actor systems of a cluster. */
+    /** The settings used when Heddle creates the actor systems of a cluster. */
     private static final String CLUSTER = """
             akka {
               actor.provider = cluster
@@ -68,7 +68,7 @@ public final class ScenarioSettings {
                 .withFallback(own(scenario));
     }
 
-    /** Returns the settings of a service's actor system, which is not a part of the application. */
+    /** Returns the settings of a service's actor system, which is not part of the application. */
     static Config ofService() {
         return ConfigFactory.parseString(QUIET + PROCESSES);
     }
@@ -78,7 +78,7 @@ public final class ScenarioSettings {
                 .reduce(ConfigFactory.empty(), (earlier, later) -> later.withFallback(earlier));
     }
 
-    /** Returns the name for the actor systems of a cluster, which must be the name in the addresses of seed nodes. */
+    /** Returns the name for the actor systems of a cluster, which must match the name in the seed node addresses. */
     public static String systemName(ScenarioSpec scenario) {
         List<String> seeds = own(scenario).withFallback(ConfigFactory.load()).resolve()
                 .getConfig("akka").getStringList("cluster.seed-nodes");

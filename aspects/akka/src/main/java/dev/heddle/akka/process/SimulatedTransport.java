@@ -49,10 +49,9 @@ import scala.Option;
 import scala.concurrent.Future;
 
 /**
- * A replacement for Artery, Akka's transport between nodes: each message is serialized and becomes an event of the
- * engine.
+ * A replacement for Artery, Akka's transport between nodes: each message is serialized and becomes an engine event.
  *
- * <p>Like Artery, it never loses system messages unless the receiver crashes, and refuses messages from quarantined
+ * <p>Like Artery, it never loses system messages unless the receiver crashes, and rejects messages from quarantined
  * nodes.
  */
 final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
@@ -63,27 +62,27 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     private final int queueSize;
     /** The uids of the quarantined systems. The value is true if the system has left gracefully. */
     private final Map<Long, Boolean> quarantined = new HashMap<>();
-    /** The messages that have not been serialized yet, and their number for each address. */
+    /** The messages that have not been serialized yet, and their count per address. */
     private final Deque<Runnable> outbound = new ArrayDeque<>();
     private final Map<SystemAddress, Integer> queued = new HashMap<>();
-    /** The uid of the incarnation that last sent something, by its address. */
+    /** The uid of the incarnation that last sent a message, keyed by address. */
     private final Map<SystemAddress, Long> peers = new HashMap<>();
     /** The systems with which this one has exchanged a message. */
     private final Set<RemoteSystem> associated = new LinkedHashSet<>();
-    /** The number of system messages that are on their way, by the uid of their receiver. */
+    /** The number of system messages in flight, by receiver uid. */
     private final Map<Long, Integer> unacknowledged = new HashMap<>();
     private MessageDispatcher dispatcher;
     private long uid;
     private boolean leaving;
     private boolean closed;
 
-    /** The ways in which a message travels. */
+    /** The delivery modes for a message. */
     enum Route {
         /** In order with the other messages. A broken connection loses the message. */
         ORDINARY,
         /** In order with the other messages. The message arrives unless its receiver crashes. */
         RELIABLE,
-        /** Reliably, and over a connection of its own, so that it can overtake ordinary messages. */
+        /** Reliably, and over a separate connection, so that it can overtake ordinary messages. */
         CONTROL
     }
 
@@ -121,8 +120,8 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     }
 
     /**
-     * Queues a message. As in Artery, it is serialized later, so it includes any change that its sender makes until
-     * then. The messages of Akka's own protocols never change, so they are serialized at once if the queue is empty.
+     * Queues a message. As in Artery, it is serialized later, so it includes any change that its sender makes in the
+     * meantime. Akka's own protocol messages never change, so they are serialized immediately if the queue is empty.
      */
     @Override
     public void send(Object message, ActorRef sender, RemoteActorRef recipient) {
@@ -157,7 +156,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     /**
      * Serializes and sends a message.
      *
-     * @param content the message without the wrapper of an actor selection
+     * @param content the message without its actor selection wrapper
      */
     private void transmit(Object message, Object content, ActorRef sender, RemoteActorRef recipient) {
         SystemAddress address = Conversions.shared(recipient.path().address());
@@ -182,7 +181,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
                 there.receive(this, new WireMessage(bytes, receiver, from, content instanceof HeartbeatMessage));
             });
             if (!(message instanceof SystemMessage)) {
-                // The dead letters answer an Identify, so that the resolution of a selection fails.
+                // The dead letter actor replies to an Identify, so resolving the selection fails.
                 wire.ifUnreachable(address,
                         () -> system().deadLetters().tell(new DeadLetter(content,
                                 sender == null ? system().deadLetters() : sender, recipient), sender));
@@ -212,7 +211,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
 
     /**
      * Returns the path under which other nodes reach an actor. Without the transport information, Akka omits the
-     * address of a reference that has no cell, such as the sender of an ask or a stage of a stream.
+     * address of a reference that has no cell, such as the sender of an ask or a stream stage.
      */
     private String pathWithAddress(ActorRef actor) {
         return Serialization$.MODULE$.withTransportInformation(
@@ -272,10 +271,10 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     }
 
     /**
-     * Refuses all further messages of an incarnation. Ignores nodes that have not been heard of, or have been replaced
+     * Rejects all further messages from an incarnation. Ignores nodes that are unknown or have been replaced
      * by a new incarnation, as Artery does.
      *
-     * @param harmless true if the node has left gracefully, and need not be told
+     * @param harmless true if the node has left gracefully and need not be notified
      */
     void quarantine(Address address, Option<Object> incarnation, String reason, boolean harmless) {
         if (!incarnation.isDefined() || !incarnation.get().equals(peers.get(Conversions.shared(address)))
@@ -303,7 +302,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     public Future<Done> shutdown() {
         flush();
         closed = true;
-        // The members of a cluster learn of the end from their gossip.
+        // Cluster members learn of the shutdown through gossip.
         if (settings.isArtery() && !settings.isClustered()) {
             associated.stream().filter(other -> !other.isClosed()).forEach(this::announceEnd);
         }
@@ -315,7 +314,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
                 there -> there.ended(this));
     }
 
-    /** Quarantines a system that has announced its end, once its last messages have had the time to arrive. */
+    /** Quarantines a system that has announced its shutdown, once its last messages have had time to arrive. */
     @Override
     public void ended(RemoteSystem other) {
         if (!leaving) {
@@ -340,7 +339,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     @Override
     public Address localAddressForRemote(Address remote) {
         if (!remote.protocol().equals(wire.address.protocol())) {
-            // Akka turns the exception into a reference to no actor, as it does with those of its own transports.
+            // Akka turns the exception into an empty actor reference, as it does for its own transports.
             throw new IllegalArgumentException("wrong protocol of " + remote + ", expected "
                     + wire.address.protocol());
         }

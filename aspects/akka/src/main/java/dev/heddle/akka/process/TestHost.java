@@ -24,12 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The actor systems of one process of tests. They keep their own configuration, loggers and plugins. */
+/** The actor systems of one test process. They keep their own configuration, loggers and plugins. */
 public final class TestHost extends RemotingHost {
     private static final String USER = "/user/";
     private static final String PROBE = "/system/test";
 
-    /** The beginning of a path that names leave out. */
+    /** The path prefix that is omitted from actor names. */
     private static final Pattern DIRECTORIES = Pattern.compile("/(user/|system/(Materializers/[^/]+/)?)?");
 
     private final TestProgram program;
@@ -37,13 +37,13 @@ public final class TestHost extends RemotingHost {
     /** The actor systems that have not terminated. */
     private final List<NamedSystem> systems = new ArrayList<>();
 
-    /** The names of anonymous actors, by their paths. */
+    /** The names of anonymous actors, by path. */
     private final Map<String, String> names = new HashMap<>();
 
     /**
-     * An actor system of a test.
+     * An actor system created by a test.
      *
-     * @param prefix the text before the names of the system's actors; empty for the only system
+     * @param prefix the prefix for the system's actor names; empty if it is the only system
      */
     private record NamedSystem(ActorSystem system, String prefix) {}
 
@@ -85,7 +85,7 @@ public final class TestHost extends RemotingHost {
         String path = pathOf(cell);
         int slash = path.lastIndexOf('/');
         if (slash >= USER.length() && path.startsWith(USER) && cell.parent() instanceof ActorRefWithCell parent) {
-            // The children of a router start before the router has its name.
+            // A router's children start before the router is named.
             name(parent.underlying());
         }
         if (path.startsWith(USER) && path.startsWith("$", slash + 1)) {
@@ -108,7 +108,7 @@ public final class TestHost extends RemotingHost {
         return path.equals("/") ? "root" : DIRECTORIES.matcher(path).replaceFirst("");
     }
 
-    /** Returns the text that tells the actors of a system from those of the other systems that run now. */
+    /** Returns the prefix that distinguishes a system's actors from those of other running systems. */
     private String prefix(ActorSystem system) {
         for (NamedSystem known : systems) {
             if (known.system == system) {
@@ -149,7 +149,7 @@ public final class TestHost extends RemotingHost {
                 : SimulatedJvm.withoutEffect(() -> texts().state(message));
     }
 
-    /** Notes the sends that the engine does not see: to probes, to actors that have not started, and of stops. */
+    /** Records the sends that the engine does not see: messages to probes or unstarted actors, and stop requests. */
     @Override
     protected void sends(Cell receiver, Object message) {
         StepNotes notes = port.log().notes();

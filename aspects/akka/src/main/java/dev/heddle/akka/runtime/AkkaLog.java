@@ -7,7 +7,7 @@ import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.jvm.SimulatedJvm;
 
-/** The bridge from Akka's log events to the log of the execution. */
+/** The bridge from Akka's log events to the execution log. */
 public final class AkkaLog {
     private static final String[] LEVELS = {"OFF", "ERROR", "WARN", "INFO", "DEBUG"};
 

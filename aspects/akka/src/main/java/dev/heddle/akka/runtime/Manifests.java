@@ -10,13 +10,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Manifest;
 
 /**
- * A cache of the manifests of jars. Each actor system reads all manifests when it starts, to check that its modules
+ * A cache of jar manifests. Each actor system reads all manifests when it starts, to check that its modules
  * have the same version.
  */
 public final class Manifests {
     private static final Map<String, Manifest> BY_URL = new ConcurrentHashMap<>();
 
-    /** An empty stream that stands for a manifest. */
+    /** An empty stream that serves as a placeholder for a manifest. */
     private static final class Parsed extends ByteArrayInputStream {
         final Manifest manifest;
 
@@ -33,7 +33,7 @@ public final class Manifests {
         return new Parsed(SimulatedJvm.outside(() -> BY_URL.computeIfAbsent(url.toString(), unknown -> read(url))));
     }
 
-    /** Returns the manifest of a stream from {@link #open}. It must not be changed. */
+    /** Returns the manifest for a stream from {@link #open}. Callers must not modify it. */
     public static Manifest parse(InputStream opened) {
         return ((Parsed) opened).manifest;
     }
@@ -44,7 +44,7 @@ public final class Manifests {
             manifest.getEntries().clear();
             return manifest;
         } catch (IOException unreadable) {
-            // Akka goes on without the version of such a jar.
+            // Akka continues without the version of such a jar.
             return new Manifest();
         }
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One process's copies of Akka's static counters, whose values are part of messages and of the names of actors. Akka's
+ * One process's copies of Akka's static counters, whose values appear in messages and actor names. Akka's
  * own counters never change, so each execution starts with the same values, and workers can share Akka's classes.
  */
 public final class StaticCounters {
@@ -33,7 +33,7 @@ public final class StaticCounters {
         return copies.get(copies.size() - 1).value;
     }
 
-    /** Returns an action that gives all counters the values that they have now. */
+    /** Returns an action that restores all counters to their current values. */
     public Runnable snapshot() {
         List<Copy> now = copies.stream().map(copy -> Copy.of(copy.original, copy.value)).toList();
         return () -> {

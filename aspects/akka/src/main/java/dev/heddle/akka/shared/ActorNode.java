@@ -54,7 +54,7 @@ final class ActorNode implements NodeContext {
                 : null;
     }
 
-    /** Creates the node's actor, and sends it the deferred watches and the first messages. */
+    /** Creates the node's actor, and sends it the deferred watches and the initial messages. */
     void start(SimulatedProcess process) {
         slot.begin(process);
         process.attach(host);
@@ -80,7 +80,7 @@ final class ActorNode implements NodeContext {
     }
 
     /**
-     * Sends one of the node's first messages. In asynchronous timing, the message bypasses the advice and gets no
+     * Sends one of the node's initial messages. In asynchronous timing, the message bypasses the advice and gets no
      * record, so that it is handled in the step that starts the node.
      */
     private void sendFirst(Function<NodeContext, Object> first) {

@@ -13,7 +13,7 @@ import java.lang.reflect.Method;
 import java.util.stream.Stream;
 
 /**
- * The factory for the actor of a node. Akka needs the actor's class before it creates the actor, so the class is
+ * The factory for a node's actor. Akka needs the actor's class before it creates the actor, so the class is
  * derived from the scenario's function.
  */
 final class NodeActor {
@@ -60,7 +60,7 @@ final class NodeActor {
         }
     }
 
-    /** Returns the class that a function declares to return, as the compiler inferred it. */
+    /** Returns a function's declared return type, as inferred by the compiler. */
     private static Class<?> resultType(ActorFactory<?> factory) {
         try {
             Method serialized = factory.getClass().getDeclaredMethod("writeReplace");

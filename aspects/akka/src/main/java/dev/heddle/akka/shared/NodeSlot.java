@@ -18,10 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The adapter's state of a node that is a top-level actor. It receives the messages to the node's address. */
+/** The adapter's state for a node that is a top-level actor. It receives the messages sent to the node's address. */
 final class NodeSlot {
     final Node node;
-    /** The watches that wait for the node's first start. */
+    /** The watches that are deferred until the node's first start. */
     final List<SystemMessage> earlyWatches = new ArrayList<>();
     NodeRef ref;
     SimulatedProcess process;
@@ -34,7 +34,7 @@ final class NodeSlot {
         this.node = node;
     }
 
-    /** Begins a new incarnation. */
+    /** Starts a new incarnation. */
     void begin(SimulatedProcess started) {
         process = started;
         names = 0;
@@ -48,12 +48,12 @@ final class NodeSlot {
         earlyWatches.clear();
     }
 
-    /** Returns a name for an actor that the node creates at top level without a name. */
+    /** Returns a name for an anonymous top-level actor that the node creates. */
     String nextName() {
         return "$" + node.name() + "-" + ++names;
     }
 
-    /** Returns the last part of the path of the node's next ask. */
+    /** Returns the last path element for the node's next ask. */
     String nextAsk() {
         return node.name() + PendingAsks.MARK + ++asks;
     }
@@ -68,8 +68,8 @@ final class NodeSlot {
     }
 
     /**
-     * Returns a receiver for one of the node's actors. A message to the top-level actor reaches the incarnation that
-     * runs when the message arrives.
+     * Returns a receiver for one of the node's actors. A message to the top-level actor reaches the incarnation that is
+     * running when the message arrives.
      */
     Receiver receiver(ActorIdentity actor) {
         return actor.isTop() ? receiver() : receiver(actor.endpoint(), actor::cell);
@@ -87,7 +87,7 @@ final class NodeSlot {
     }
 
     /**
-     * Passes an arrived message to an actor, or to dead letters.
+     * Passes an incoming message to an actor, or to dead letters.
      *
      * @param cell null if there is no such actor
      */

@@ -16,10 +16,10 @@ final class PendingAsks {
     /** Follows the node's name in the name of an ask's temporary actor. */
     static final String ASKER = "/ask";
 
-    /** The asks by the last part of their path. */
+    /** The asks, keyed by their last path element. */
     private final Map<String, Ask> open = new LinkedHashMap<>();
 
-    /** Records an ask of the running node. */
+    /** Records an ask made by the running node. */
     void open(PromiseActorRef promise, SimulatedProcess process) {
         Endpoint asker = process.jvm().port().endpoint(process.node(), process.node().name() + ASKER);
         open.put(promise.path().name(), new Ask(promise, process, asker));
@@ -27,7 +27,7 @@ final class PendingAsks {
 
     /**
      * Returns the ask as a receiver if its reply comes from another node. Otherwise closes the ask and returns null,
-     * so that Akka handles the reply at once.
+     * so that Akka handles the reply immediately.
      */
     Receiver remoteAsk(PromiseActorRef promise, Endpoint answering) {
         Ask ask = open.isEmpty() ? null : open.get(promise.path().name());

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The methods that advice calls to keep the nodes of one actor system apart. */
+/** The methods called by advice to isolate nodes that share an actor system. */
 public final class SharedAdvice {
     /** Packages whose extensions keep no state between executions. */
     private static final List<String> STATELESS =
@@ -63,7 +63,7 @@ public final class SharedAdvice {
         return node() != null && isGuardian(parent) ? node().nextName() : null;
     }
 
-    /** Called after an actor was created from outside of its parent. */
+    /** Called after an actor is created from outside its parent. */
     public static void attached(ActorRef actor) {
         if (host() != null) {
             host().adopt(actor);
@@ -89,7 +89,7 @@ public final class SharedAdvice {
         }
     }
 
-    /** Returns true if a reply goes to the network instead of its ask. */
+    /** Returns true if a reply goes to the network instead of directly to the ask. */
     public static boolean divertsAnswer(PromiseActorRef ask, Object message, ActorRef sender) {
         SharedHost host = host();
         Receiver remote = host == null ? null : host.asks.remoteAsk(ask, SimulatedThread.currentOwner());

@@ -38,8 +38,9 @@ import java.util.stream.Stream;
 /**
  * The host of an actor system that all nodes share. Each node is a top-level actor with its descendants.
  *
- * <p>Akka's own actors belong to no node. They handle a node's messages as steps of that node, and everything else at
- * once, in the {@linkplain SimulatedJvm#background background}. So a reused system behaves like a new one.
+ * <p>Akka's own actors belong to no node. They handle a node's messages as steps of that node, and everything else
+ * immediately, in the {@linkplain SimulatedJvm#background background}. A reused system therefore behaves like a new
+ * one.
  */
 final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
     private static final String USER = "/user/";
@@ -136,7 +137,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
         return actor;
     }
 
-    /** Returns the running actors of the application on a node. */
+    /** Returns the application's running actors on a node. */
     Stream<ActorIdentity> actors(Node node) {
         mailboxes.removeIf(mailbox -> mailbox.actor().cell().isTerminated());
         return mailboxes.stream().map(ScheduledMailbox::actor).filter(
@@ -235,7 +236,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
 
     // ---- crashes ----
 
-    /** Stops all actors of a node that is down. Nothing that they do has an effect. */
+    /** Stops all actors of a node that is down. Nothing they do has any effect. */
     void crashed(NodeSlot slot) {
         whileStopping(() -> {
             mailboxes.removeIf(mailbox -> mailbox.actor().cell().isTerminated());
@@ -285,7 +286,9 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
         touched |= system() != null;
     }
 
-    /** Forgets the last execution. Returns false if the actor system has kept state and cannot be reused. */
+    /**
+     * Clears the state of the last execution. Returns false if the actor system has kept state and cannot be reused.
+     */
     boolean reset() {
         whileStopping(asks::abandon);
         slots.forEach(NodeSlot::reset);

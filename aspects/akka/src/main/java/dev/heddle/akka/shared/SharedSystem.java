@@ -33,7 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The nodes of a scenario, in one actor system. Executions reuse that system if they leave nothing in it. */
+/** The nodes of a scenario, in one actor system. Executions reuse that system if they leave no state behind. */
 public final class SharedSystem extends ScenarioSystem {
     private static final String NAME = "heddle";
 
@@ -155,7 +155,7 @@ public final class SharedSystem extends ScenarioSystem {
         renewStatics();
     }
 
-    /** Ends the last execution. The actor system has no thread and no other resource, so it is simply left behind. */
+    /** Ends the last execution. The actor system has no threads or other resources, so it is simply abandoned. */
     @Override
     public void close() {
         services.reset();

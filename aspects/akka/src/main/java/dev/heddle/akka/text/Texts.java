@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import scala.Function0;
 
 /**
- * A renderer of messages and timers. Its texts are the same in every run: they contain no uids, identity hashes or
+ * A renderer of messages and timers. Its output is the same in every run: it contains no uids, identity hashes or
  * lambda numbers.
  */
 public final class Texts {
@@ -29,7 +29,7 @@ public final class Texts {
     private static final String STATE_TIMEOUT = "akka.actor.FSM$TimeoutMarker";
     private static final String WRAPPER = "akka.actor.Scheduler$$anon$";
     private static final String ASK = "akka.pattern.PromiseActorRef$";
-    /** The field in which a wrapper of the scheduler keeps its function or message; null for other classes. */
+    /** The field in which a scheduler wrapper stores its function or message; null for other classes. */
     private static final ClassValue<Field> WRAPPED = new ClassValue<>() {
         @Override
         protected Field computeValue(Class<?> type) {
@@ -45,10 +45,10 @@ public final class Texts {
     private final Function<Object, List<Object>> corruptions;
 
     /**
-     * @param names returns the name in schedules for the two parts of a path, such as {@code akka://shop@n1:2551} and
-     *     {@code /user/cart}
-     * @param custom the scenario's function for the text of a message, or null
-     * @param corruptions the scenario's function for the variants of a message
+     * @param names returns the name used in schedules for the two parts of a path, such as {@code akka://shop@n1:2551}
+     *     and {@code /user/cart}
+     * @param custom the scenario's function for rendering a message, or null
+     * @param corruptions the scenario's function for generating variants of a message
      */
     public Texts(
             BinaryOperator<String> names, Function<Object, String> custom, Function<Object, List<Object>> corruptions) {
@@ -65,7 +65,7 @@ public final class Texts {
      * wrappers first.
      */
     public Object state(Object payload) {
-        // Akka's wrappers are Scala classes, so Java's records and enums can skip the lookups.
+        // Akka's wrappers are Scala classes, so Java records and enums can skip the lookups.
         Object sent = payload instanceof Record || payload instanceof Enum
                 ? payload
                 : PersistenceMessages.withoutEnvelope(Wrapping.sent(payload));
@@ -73,12 +73,12 @@ public final class Texts {
         return custom == null || state == sent ? state : new CustomText(custom(sent), state);
     }
 
-    /** Returns true for a message of Akka's own protocols, whose contents are not shown. */
+    /** Returns true for Akka's own protocol messages, whose contents are not shown. */
     public static boolean isInternal(Object message) {
         return message.getClass().getName().startsWith("akka.") && !"ShardingEnvelope".equals(kind(message));
     }
 
-    /** Returns true for a message of the application, even in one of Akka's wrappers. */
+    /** Returns true for an application message, even in one of Akka's wrappers. */
     public static boolean isOwn(Object payload) {
         return payload != null && !isInternal(PersistenceMessages.withoutEnvelope(Wrapping.sent(payload)));
     }
@@ -110,7 +110,7 @@ public final class Texts {
     }
 
     /**
-     * Returns the messages that the fault {@code corrupt} may replace a message with. Keeps Akka Typed's adapter around
+     * Returns the messages that the {@code corrupt} fault may replace a message with. Keeps Akka Typed's adapter around
      * each.
      */
     public List<Object> corruptions(Object payload) {
@@ -148,7 +148,7 @@ public final class Texts {
         return inner == null ? body : content(inner);
     }
 
-    /** Returns true if the timer's body is the timeout of an ask. */
+    /** Returns true if the timer's body is an ask timeout. */
     public static boolean endsAsk(Class<?> body) {
         return body.getName().startsWith(ASK);
     }

@@ -37,7 +37,7 @@ final class Wrapping {
         return sent;
     }
 
-    /** Returns a payload with another message in the same wrapper. */
+    /** Returns a payload with a different message in the same wrapper. */
     static Object around(Object payload, Object other) {
         if (sent(payload) == payload) {
             return other;

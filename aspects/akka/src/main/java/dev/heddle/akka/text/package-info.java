@@ -1,2 +1,2 @@
-/** The texts of messages and timers in schedules. */
+/** The text form of messages and timers in schedules. */
 package dev.heddle.akka.text;

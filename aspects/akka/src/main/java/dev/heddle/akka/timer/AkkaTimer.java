@@ -10,7 +10,7 @@ import dev.heddle.jvm.SimulatedProcess;
 import java.util.function.BooleanSupplier;
 import scala.concurrent.ExecutionContext;
 
-/** An armed timer of a node. */
+/** An armed timer on a node. */
 final class AkkaTimer extends Timer implements Cancellable {
     private final Plan plan;
     /** Arms the next firing of a periodic timer; null for other timers. */
@@ -20,7 +20,7 @@ final class AkkaTimer extends Timer implements Cancellable {
     private boolean cancelled;
 
     /**
-     * The work of a timer.
+     * The work that a timer performs.
      *
      * @param executor the executor that the job was scheduled on
      * @param open returns false once the scheduler has been shut down

@@ -23,7 +23,7 @@ import scala.concurrent.duration.FiniteDuration;
 import scala.runtime.BoxedUnit;
 
 /**
- * The scheduler of an actor system under test. It has no thread: a node's timers become events of the engine.
+ * The scheduler of an actor system under test. It has no thread: a node's timers become engine events.
  *
  * <p>Default methods that would wrap a message or a function are overridden, so that timers are named after their
  * contents.

@@ -52,7 +52,7 @@ public final class ActorSpec<A, S> implements NodeSpec.Actor<S> {
     }
 
     /**
-     * Sets the state of a typed actor, see {@link #state(Function)}.
+     * Sets the state of a typed actor; see {@link #state(Function)}.
      *
      * @param type the class of the behavior, or of the state that a persistent actor stores; while the class differs,
      *     the node has no state
@@ -63,7 +63,7 @@ public final class ActorSpec<A, S> implements NodeSpec.Actor<S> {
         return (ActorSpec<A, T>) this;
     }
 
-    /** Adds a message that the node's actor receives at each start of the node, before any other. */
+    /** Adds a message that the node's actor receives before any other each time the node starts. */
     public ActorSpec<A, S> receivesFirst(Function<NodeContext, Object> message) {
         settings.firstMessages.add(message);
         return this;

@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Nodes, clusters, references and properties of Akka. Import its members statically. All times are virtual. */
+/** Nodes, clusters, references and properties for Akka. Intended for static import. All times are simulated. */
 public final class Actors {
 
     private Actors() {}
@@ -34,7 +34,7 @@ public final class Actors {
      * Describes a node that is an actor, for {@link Scenario#of}. All such nodes share one actor system.
      *
      * @param name the name in schedules and reports
-     * @param actor creates the node's actor at each start of the node: a new {@code Actor}, the {@code Behavior} of a
+     * @param actor creates the node's actor each time the node starts: a new {@code Actor}, the {@code Behavior} of a
      *     typed actor, or {@code Props}
      */
     public static <A> ActorSpec<A, A> node(String name, ActorFactory<A> actor) {
@@ -42,10 +42,10 @@ public final class Actors {
     }
 
     /**
-     * Creates a scenario of a cluster, whose nodes {@code n1}, {@code n2} and so on are processes. Heddle creates the
-     * actor system of each.
+     * Creates a cluster scenario whose nodes {@code n1}, {@code n2} and so on are processes. Heddle creates an actor
+     * system for each node.
      *
-     * @param application starts the application's actors. Clients' commands go to the actor that it returns.
+     * @param application starts the application's actors. Client commands go to the actor that it returns.
      */
     public static ProcessScenario cluster(int size, Function<ActorSystem<Void>, ?> application) {
         ProcessScenario scenario = Scenario.processes(size, () -> {});
@@ -58,7 +58,7 @@ public final class Actors {
         return scenario;
     }
 
-    /** Returns the address of a client. Classic actors find it in {@code getSender()}, too. */
+    /** Returns the address of a client. Classic actors can also get it from {@code getSender()}. */
     public static ActorRef ref(Client client) {
         return client.address(ActorRef.class);
     }
@@ -71,7 +71,7 @@ public final class Actors {
     /**
      * Returns the property {@code reunited}: every node of a cluster is up again, and reaches all others.
      *
-     * @param within the time that this may take once all faults have ended
+     * @param within the time allowed for this once all faults have ended
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days
      */
     public static ProcessScenario.ProcessProperty reunites(Duration within) {
@@ -84,8 +84,8 @@ public final class Actors {
     }
 
     /**
-     * Returns the entities of cluster sharding that run on any node, each as its type and id: {@code Cart/17}. Needs
-     * processes.
+     * Returns the Cluster Sharding entities running on any node, each as its type and id: {@code Cart/17}. Requires a
+     * scenario with processes.
      */
     public static List<String> entities(States states) {
         ReadStates reading = (ReadStates) states;
@@ -94,8 +94,9 @@ public final class Actors {
     }
 
     /**
-     * Returns true if all running nodes of a cluster have the same distributed data. Needs processes. Only nodes of the
-     * same classpath can be compared; the result of the search says if there were others.
+     * Returns true if all running nodes of a cluster have the same distributed data. Requires a scenario with
+     * processes. Only nodes with the same classpath can be compared; the search result reports whether there were
+     * others.
      */
     public static boolean dataConverges(States states) {
         ReadStates reading = (ReadStates) states;

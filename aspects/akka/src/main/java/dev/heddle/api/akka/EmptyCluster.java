@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The target {@code cluster}: a cluster with the user's own settings, whose only actor is a singleton. */
+/** The {@code cluster} target: a cluster with the user's own settings, whose only actor is a singleton. */
 final class EmptyCluster {
     private static final Duration REUNITES = Duration.ofMinutes(2);
     private static final String AKKA = "akka";
@@ -54,7 +54,7 @@ final class EmptyCluster {
                 .tolerates(CRASH, PARTITION);
     }
 
-    /** Parses the settings of a schedule, which must read no variable and no file. */
+    /** Parses a schedule's settings, which must not read variables or files. */
     private static Config parse(String text) {
         Config config = ConfigFactory.parseString(text, ConfigParseOptions.defaults().setIncluder(new NoIncludes()));
         if (!config.isResolved()) {
@@ -71,7 +71,7 @@ final class EmptyCluster {
         return config;
     }
 
-    /** Refuses each kind of include. */
+    /** An includer that rejects every kind of include. */
     private static final class NoIncludes
             implements
                 ConfigIncluder,
@@ -105,7 +105,7 @@ final class EmptyCluster {
         }
     }
 
-    /** Refuses unknown settings of the split-brain resolver, because Akka ignores them silently. */
+    /** Rejects unknown split-brain resolver settings, because Akka silently ignores them. */
     private static void checkResolver(Config config) {
         Config reference = ConfigFactory.defaultReference(EmptyCluster.class.getClassLoader());
         if (config.hasPath(AKKA) && config.getConfig(AKKA).hasPath(RESOLVER)) {

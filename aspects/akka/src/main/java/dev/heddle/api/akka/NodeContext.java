@@ -19,20 +19,20 @@ public interface NodeContext {
     List<String> nodes();
 
     /**
-     * Returns the address of a node's top-level actor. It stays valid over crashes: a message reaches the incarnation
+     * Returns the address of a node's top-level actor. It stays valid across crashes: a message reaches the incarnation
      * that is running when the message is delivered. It equals that actor's own reference.
      * The search ends if there is no such node.
      */
     ActorRef ref(String name);
 
-    /** Returns the addresses of all other nodes by name, in the order of the nodes. */
+    /** Returns the addresses of all other nodes by name, in node order. */
     default Map<String, ActorRef> peers() {
         Map<String, ActorRef> peers = new LinkedHashMap<>();
         nodes().stream().filter(other -> !other.equals(name())).forEach(other -> peers.put(other, ref(other)));
         return Collections.unmodifiableMap(peers);
     }
 
-    /** Returns the address of a node's typed actor, see {@link #ref}. */
+    /** Returns the address of a node's typed actor; see {@link #ref}. */
     default <M> akka.actor.typed.ActorRef<M> typedRef(String name) {
         return Adapter.toTyped(ref(name));
     }
@@ -44,11 +44,11 @@ public interface NodeContext {
     @Experimental
     Disk disk();
 
-    /** Returns the number of starts of this node, including the current one. */
+    /** Returns the number of times this node has started, including the current start. */
     int incarnation();
 
     /**
-     * Returns a number that is the same on all nodes during an execution and follows from its schedule's seed.
+     * Returns a number that is the same on all nodes during an execution and is derived from the schedule's seed.
      * Scenarios use it to vary settings between executions.
      */
     long executionSeed();

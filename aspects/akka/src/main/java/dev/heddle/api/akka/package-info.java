@@ -1,4 +1,4 @@
-/** The part of the API that needs Akka: nodes that are actors, clusters, and references. */
+/** The part of the API that needs Akka: actor nodes, clusters, and references. */
 @NullMarked
 package dev.heddle.api.akka;
 

@@ -20,7 +20,7 @@ import org.testcontainers.images.RemoteDockerImage;
 import org.testcontainers.shaded.com.github.dockerjava.core.command.CreateContainerCmdImpl;
 import org.testcontainers.utility.DockerImageName;
 
-/** The start and the stop of a {@code GenericContainer}, with the callbacks that its subclasses expect. */
+/** The start and stop logic for a {@code GenericContainer}, with the callbacks that its subclasses expect. */
 public final class ContainerLifecycle {
     private final GenericContainer<?> container;
 
@@ -88,7 +88,7 @@ public final class ContainerLifecycle {
                 Objects.requireNonNullElse(original, name).getUnversionedPart());
     }
 
-    /** Returns the reply of {@code docker inspect}. */
+    /** Returns the response of {@code docker inspect}. */
     private static InspectContainerResponse describe(CreateContainerCmd command, ContainerSpec spec) {
         int number = SimulatedProcess.current().statics().next("containers") + 1;
         String name = Objects.requireNonNullElse(command.getName(), "container-" + number);

@@ -23,7 +23,7 @@ import org.testcontainers.utility.MountableFile;
 final class ContainerSpecs {
     private ContainerSpecs() {}
 
-    /** @param command the command that Docker would get */
+    /** @param command the command that Docker would receive */
     static ContainerSpec of(GenericContainer<?> container, CreateContainerCmd command) throws IOException {
         SortedMap<String, String> environment = new TreeMap<>();
         words(command.getEnv()).map(entry -> entry.split("=", 2)).filter(parts -> parts.length == 2)
@@ -49,7 +49,7 @@ final class ContainerSpecs {
         return ports;
     }
 
-    /** Returns the host's port that the test has chosen, or 0. */
+    /** Returns the host port that the test specified, or 0. */
     private static int fixedPort(Ports.Binding[] bindings) {
         return Stream.ofNullable(bindings).flatMap(Stream::of).map(Ports.Binding::getHostPortSpec)
                 .filter(port -> port != null && port.matches("\\d+")).mapToInt(Integer::parseInt).max().orElse(0);

@@ -15,9 +15,9 @@ import org.testcontainers.containers.output.ToStringConsumer;
 import org.testcontainers.containers.output.WaitingConsumer;
 import org.testcontainers.shaded.com.github.dockerjava.core.command.InspectContainerCmdImpl;
 
-/** The Docker of one process. It describes the containers that run, and refuses everything else. */
+/** A per-process Docker stub. It describes the running containers and blocks all other calls. */
 public final class DockerStub {
-    /** The containers by their ids. */
+    /** The containers by id. */
     final Map<String, RunningContainer> running = new HashMap<>();
 
     record RunningContainer(SimulatedContainer server, InspectContainerResponse info) {}
@@ -28,7 +28,7 @@ public final class DockerStub {
         return SimulatedProcess.current().singleton(DockerStub.class, DockerStub::new);
     }
 
-    /** Returns the result of a method of {@code DockerClientFactory}. */
+    /** Returns the result of a {@code DockerClientFactory} method. */
     public static Object answerOfFactory(String method) {
         return switch (method) {
             case "client" -> Proxy.newProxyInstance(
@@ -58,14 +58,16 @@ public final class DockerStub {
         return running.get(id).info();
     }
 
-    /** Refuses a file for a running container, except for the script by which Testcontainers starts Kafka. */
+    /**
+     * Blocks copying a file into a running container, except for the script that Testcontainers uses to start Kafka.
+     */
     public static void copyFile(String path) {
         if (!path.endsWith("/testcontainers_start.sh")) {
             refuse("copied " + path + " to a running container");
         }
     }
 
-    /** Refuses the consumers with which tests examine the output of a container. Other consumers get no output. */
+    /** Blocks the consumers that tests use to inspect container output. Other consumers get no output. */
     public static void followOutput(Object consumer) {
         if (consumer instanceof ToStringConsumer || consumer instanceof WaitingConsumer) {
             refuse("read the output of a container with a " + consumer.getClass().getSimpleName());
@@ -77,7 +79,9 @@ public final class DockerStub {
         throw refusal(action);
     }
 
-    /** Names the method of Testcontainers that the application has called, or else the given method of Docker. */
+    /**
+     * Returns an error that names the Testcontainers method called by the application, or else the given Docker method.
+     */
     private static Error refusalOfCall(String method) {
         return refusal("called " + Stream.of(new Throwable().getStackTrace())
                 .dropWhile(frame -> frame.getClassName().matches("dev\\.heddle\\.(libraries|aspects).*|.*\\$Proxy.*"))

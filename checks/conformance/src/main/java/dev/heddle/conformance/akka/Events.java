@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/** A queue of observations. Any thread adds them, and the program's thread takes them. */
+/** A queue of observations. Any thread can add them, and the program's thread takes them. */
 public final class Events {
     private static final int CAPACITY = 32;
 
@@ -18,7 +18,7 @@ public final class Events {
     private final AtomicInteger added = new AtomicInteger();
     private int taken;
 
-    /** Adds an event, unless the queue has already had as many events as any program takes. */
+    /** Adds an event, unless the queue has already received as many events as any program consumes. */
     public void add(Object event) {
         int index = added.getAndIncrement();
         if (index < CAPACITY) {
@@ -26,12 +26,12 @@ public final class Events {
         }
     }
 
-    /** Returns a classic actor that adds each of its messages. */
+    /** Returns a classic actor that records each message it receives. */
     public Props recorder() {
         return Reactions.props((context, message) -> add(message));
     }
 
-    /** Returns a typed actor that adds each of its messages. */
+    /** Returns a typed actor that records each message it receives. */
     public <M> Behavior<M> typedRecorder() {
         return Behaviors.receiveMessage(message -> {
             add(message);
@@ -44,7 +44,7 @@ public final class Events {
         return Reactions.await(slots.get(taken++));
     }
 
-    /** Waits for the next events, and returns them in their order, separated by spaces. */
+    /** Waits for the next events, and returns them in order, separated by spaces. */
     public String inOrder(int count) throws Exception {
         return String.join(" ", take(count));
     }

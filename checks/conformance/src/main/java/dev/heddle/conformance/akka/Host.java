@@ -21,11 +21,11 @@ import java.util.stream.StreamSupport;
 /**
  * The node on which a program runs.
  *
- * @param number the number of this node, from 1
- * @param addresses the addresses of all nodes in the order of their numbers; empty if the program has one node
+ * @param number the 1-based number of this node
+ * @param addresses the addresses of all nodes in node order; empty if the program has one node
  */
 public record Host(ActorSystem system, int number, List<Address> addresses) {
-    /** The test kit of Pekko has another version than its other modules; see pom.xml. */
+    /** Pekko's test kit has a different version from its other modules; see pom.xml. */
     private static final String ALL = "akka { fail-mixed-versions = off }";
 
     /** Shorter intervals than the defaults, so that a run takes about a second. */
@@ -46,14 +46,14 @@ public record Host(ActorSystem system, int number, List<Address> addresses) {
             }
             """;
 
-    /** Returns the settings of a program that are equal without Heddle and in Heddle. */
+    /** Returns the program settings that are the same with and without Heddle. */
     static Config config(Allows program) {
         return ConfigFactory.parseString(program.config())
                 .withFallback(ConfigFactory.parseString(program.nodes() > 1 ? CLUSTER : ""))
                 .withFallback(ConfigFactory.parseString(ALL));
     }
 
-    /** Creates the actor system of a node. The node has its {@link #name} as its role in the cluster. */
+    /** Creates the actor system of a node. The node uses its {@link #name} as its cluster role. */
     static ActorSystem createSystem(String name, int number, Config config) {
         Config role = ConfigFactory.parseString("akka { cluster.roles = [n" + number + "] }");
         return ActorSystem.create(name, role.withFallback(config));
@@ -84,7 +84,7 @@ public record Host(ActorSystem system, int number, List<Address> addresses) {
         return system.actorOf(Reactions.props(handler), name);
     }
 
-    /** Starts an actor that answers each message with the name of this node. */
+    /** Starts an actor that replies to each message with the name of this node. */
     public ActorRef greeter(String name) {
         return actor(name, (context, message) -> Reactions.reply(context, name()));
     }
@@ -97,7 +97,7 @@ public record Host(ActorSystem system, int number, List<Address> addresses) {
         return Adapter.spawn(system, behavior, name);
     }
 
-    /** Returns the selection of a top-level actor of a node. */
+    /** Returns a selection for a top-level actor on a node. */
     public ActorSelection select(int node, String name) {
         return system.actorSelection(address(node) + "/user/" + name);
     }

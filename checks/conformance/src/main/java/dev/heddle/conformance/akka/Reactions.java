@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Classic actors written as lambdas, and ways to wait for actors. */
+/** Classic actors written as lambdas, and helpers that wait for actors. */
 public final class Reactions {
     /** The timeout for everything that must happen. It is long enough for a busy machine. */
     public static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -21,7 +21,7 @@ public final class Reactions {
 
     private Reactions() {}
 
-    /** The handler of all messages of an actor. */
+    /** The handler for all of an actor's messages. */
     public interface Handler {
         void handle(ActorContext context, Object message) throws Exception;
     }
@@ -52,7 +52,7 @@ public final class Reactions {
         return Props.create(LambdaActor.class, () -> new LambdaActor(start));
     }
 
-    /** Returns an actor that answers each message with that message. */
+    /** Returns an actor that echoes each message back to its sender. */
     public static Props echo() {
         return props(Reactions::reply);
     }
@@ -86,7 +86,7 @@ public final class Reactions {
         }
     }
 
-    /** Runs a task again and again, until the actor system ends. */
+    /** Runs a task repeatedly until the actor system terminates. */
     public static void repeat(ActorSystem system, Runnable task) {
         system.scheduler().scheduleWithFixedDelay(POLL_INTERVAL, POLL_INTERVAL, task, system.dispatcher());
     }

@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** One run of a program without Heddle, with new actor systems. They talk over Artery on the loopback device. */
+/**
+ * One run of a program without Heddle, with new actor systems. They communicate over Artery on the loopback interface.
+ */
 public final class RealRun {
     private static final Config REAL = ConfigFactory.parseString("""
             akka {
@@ -31,7 +33,7 @@ public final class RealRun {
             }
             """).withFallback(ConfigFactory.load());
 
-    /** Gives each run its own cluster, even if it gets a port that an earlier run had. */
+    /** Gives each run its own cluster, even if it reuses a port from an earlier run. */
     private static final AtomicInteger RUNS = new AtomicInteger();
 
     private RealRun() {}
@@ -54,7 +56,7 @@ public final class RealRun {
             });
         }
         String result = outcome.completeOnTimeout("no outcome", 1, TimeUnit.MINUTES).join();
-        // One after the other, because a system waits for the actors that it has deployed on a later node.
+        // Terminate them one at a time, because a system waits for the actors that it has deployed on a later node.
         for (ActorSystem system : systems) {
             system.terminate();
             await(system.getWhenTerminated());

@@ -1,5 +1,5 @@
 /**
- * The tools that all programs use, and the two ways to run a program. Only {@code SimulatedRun} depends on Heddle. The
- * build translates this package and the packages below it for Pekko.
+ * The helpers shared by all programs, and the two ways to run a program. Only {@code SimulatedRun} depends on Heddle.
+ * The build translates this package and the packages below it for Pekko.
  */
 package dev.heddle.conformance.akka;

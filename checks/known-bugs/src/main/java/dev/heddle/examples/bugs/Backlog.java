@@ -15,7 +15,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A topic with a backlog, and a group of consumers with Alpakka Kafka whose restarts cause rebalances. */
+/** A topic with a backlog, and a group of Alpakka Kafka consumers whose restarts cause rebalances. */
 final class Backlog {
     static final String TOPIC = "orders";
     private static final String ADDRESS = "kafka:9092";

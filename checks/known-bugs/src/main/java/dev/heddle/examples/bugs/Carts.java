@@ -37,8 +37,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * An ordinary application that is not written for any bug: sharded, persistent carts that passivate when they are
- * checked out, a singleton, and some work at shutdown. It has only ready-made properties.
+ * An ordinary application that was not written to trigger any bug: sharded, persistent carts that passivate when they
+ * are checked out, a singleton, and some work at shutdown. It uses only built-in properties.
  */
 final class Carts {
     private static final EntityTypeKey<CartCommand> KEY = EntityTypeKey.create(CartCommand.class, "Cart");
@@ -81,7 +81,7 @@ final class Carts {
 
     record CheckOut(ActorRef<Integer> replyTo) implements CartCommand {}
 
-    /** A cart whose state is its number of items, and whose events are changes of that number. */
+    /** A cart whose state is its number of items, and whose events are changes to that number. */
     private static final class PersistentCart extends EventSourcedBehavior<CartCommand, Integer, Integer> {
         private final Runnable passivate;
 

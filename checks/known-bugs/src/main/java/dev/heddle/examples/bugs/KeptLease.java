@@ -6,7 +6,7 @@ import dev.heddle.api.Scenario;
 import java.time.Duration;
 
 /**
- * A shard that has moved to another node never answers.
+ * A shard that has moved to another node never responds.
  *
  * <p>With {@code use-lease}, only the owner of a lease may run a shard. When a node joins, shards move there, but the
  * old node keeps their leases.

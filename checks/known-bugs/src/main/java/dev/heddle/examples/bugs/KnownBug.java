@@ -43,7 +43,7 @@ record KnownBug(String report, String scenario, String affected, String unaffect
             new KnownBug("pekko 2762", "RestartedProducer", NEW, NEW, Map.of(RestartedProducer.DELIVERED, "0")),
             new KnownBug("akka 32015", "NullMessage", NEW, null, Map.of()));
 
-    /** Bugs of Alpakka Kafka. Each has a saved schedule. Their executions are slow, so {@code run} leaves them out. */
+    /** Alpakka Kafka bugs. Each has a saved schedule. Their executions are slow, so {@code run} skips them. */
     static final List<KnownBug> OF_ALPAKKA = List.of(
             new KnownBug("alpakka-kafka 872", "RevokedRecords", "alpakka-1.1.0", "alpakka-2.0.5", Map.of()),
             new KnownBug("alpakka-kafka 1263", "LostBatch", "alpakka-2.0.5", "alpakka-2.0.6", Map.of()));

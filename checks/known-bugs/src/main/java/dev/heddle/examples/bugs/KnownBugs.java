@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Checks that each known bug of Akka is found in an affected version and not in a fixed one. */
+/** A check that each known Akka bug is found in an affected version and not in a fixed one. */
 public final class KnownBugs {
     private static final long SEED = 1;
     private static final int EXECUTIONS = 500;

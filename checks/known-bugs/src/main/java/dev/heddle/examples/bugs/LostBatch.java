@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Alpakka Kafka 1263: a partition is revoked and assigned again while its stream is busy. The old stream then requests
- * one more batch and stops, so the new stream skips that batch.
+ * Alpakka Kafka issue 1263: a partition is revoked and assigned again while its stream is busy. The old stream then
+ * requests one more batch and stops, so the new stream skips that batch.
  */
 final class LostBatch {
     private LostBatch() {}
 
-    /** The work of all consumers. It survives their restarts. */
+    /** The work done by all consumers. It survives their restarts. */
     public interface BilledOffsets {
         void bill(int partition, long offset);
 

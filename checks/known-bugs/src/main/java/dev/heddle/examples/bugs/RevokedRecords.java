@@ -20,7 +20,7 @@ final class RevokedRecords {
 
     record Bill(TopicPartition partition, long offset) {}
 
-    /** An actor that counts the records of other consumers' partitions since the last rebalance. */
+    /** An actor that counts the records received from other consumers' partitions since the last rebalance. */
     static final class Biller extends AbstractActor {
         private Set<TopicPartition> assigned;
         private int foreignRecords;

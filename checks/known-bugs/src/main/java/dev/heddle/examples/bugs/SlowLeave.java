@@ -17,9 +17,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A node that leaves slowly shuts down the nodes that stay.
+ * A node that leaves slowly shuts down the remaining nodes.
  *
- * <p>While it leaves, the node reports another one as unreachable, so the cluster cannot remove it. The node's cluster
+ * <p>While leaving, the node reports another node as unreachable, so the cluster cannot remove it. The node's cluster
  * extension then stops, and quarantines all members. When a member sends the node a message, it learns of its
  * quarantine and shuts down.
  */
@@ -27,7 +27,7 @@ final class SlowLeave {
 
     private SlowLeave() {}
 
-    /** Greets all members every second, and records if its own node is downed. */
+    /** An actor that greets all members every second, and records whether its own node is downed. */
     static final class Greeter extends AbstractActorWithTimers {
         private final Cluster cluster = Cluster.get(getContext().getSystem());
         private boolean downed;

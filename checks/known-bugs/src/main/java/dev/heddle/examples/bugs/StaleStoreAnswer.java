@@ -16,8 +16,8 @@ import dev.heddle.api.Scenario;
 /**
  * A shard that has just restarted fails again.
  *
- * <p>The shard restarts if its store of remembered entities is late. If the store's answer is already in the mailbox,
- * the new shard takes it for a message to an entity.
+ * <p>The shard restarts if its remember-entities store times out. If the store's reply is already in the mailbox,
+ * the new shard mistakes it for a message to an entity.
  */
 final class StaleStoreAnswer {
     private static final EntityTypeKey<String> LAMP = EntityTypeKey.create(String.class, "Lamp");

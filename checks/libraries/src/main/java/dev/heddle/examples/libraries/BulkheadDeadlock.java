@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A deadlock of Failsafe's bulkhead without Heddle, without Heddle. Pairs of executions compete for one permit.
+ * A reproduction of a deadlock in Failsafe's bulkhead, without Heddle. Pairs of executions compete for one permit.
  * With the argument {@code control}, they return their result instead of recording it.
  */
 public final class BulkheadDeadlock {

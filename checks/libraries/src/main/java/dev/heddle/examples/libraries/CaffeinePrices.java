@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Two caches of Caffeine: one loads on the common pool, and the other on the caller's thread. */
+/** Two Caffeine caches: one loads on the common pool, and the other on the caller's thread. */
 final class CaffeinePrices implements Prices {
     private final AsyncLoadingCache<Integer, Integer> ordinary;
     private final LoadingCache<Integer, Integer> urgent;

@@ -10,13 +10,13 @@ import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongUnaryOperator;
 
-/** A server that commits rows to a file of H2, and expects to find all of them after a crash. */
+/** A server that commits rows to an H2 database file, and expects to find all of them after a crash. */
 public final class DurableRows {
     private static final String URL = "jdbc:h2:/var/lib/rows/database;WRITE_DELAY=0";
 
     private DurableRows() {}
 
-    /** Loses rows when the power fails: even without its write delay, H2 does not force a commit to the disk. */
+    /** Loses rows on power loss: even without its write delay, H2 does not force a commit to disk. */
     static Scenario committed() {
         return server("COMMIT");
     }
@@ -35,7 +35,7 @@ public final class DurableRows {
                 .sometimes("rows-acknowledged", state -> state.of(highestRow).applyAsLong(0) > 1);
     }
 
-    /** @param acknowledge reports a row to the clients, and returns the highest row that they know */
+    /** @param acknowledge reports a row to the clients, and returns the highest row that they have seen */
     private static void serve(String afterInsert, LongUnaryOperator acknowledge)
             throws SQLException, InterruptedException {
         try (Connection connection = DriverManager.getConnection(URL); Statement sql = connection.createStatement()) {

@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A cache of Guava, which a pool reads, refreshes and cleans up. */
+/** A Guava cache that a thread pool reads, refreshes and cleans up. */
 final class GuavaPrices implements Prices {
     private final ScheduledExecutorService pool =
             Executors.newScheduledThreadPool(3, new ThreadFactoryBuilder().setNameFormat("prices-%d").build());

@@ -52,7 +52,7 @@ final class HikariPrices implements Prices {
             query.setInt(1, product);
             ResultSet row = query.executeQuery();
             row.next();
-            // A database in memory answers at once, so that no thread would ever wait for a connection.
+            // An in-memory database responds immediately, so otherwise no thread would ever wait for a connection.
             Thread.sleep(50);
             done.accept(row.getInt(2) > CONNECTIONS + 2 ? "renewed connection" : "query");
             if (pool.getHikariPoolMXBean().getThreadsAwaitingConnection() > 0) {

@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** An actor that tells customers its prices. In its first seconds, it also looks up some prices by itself. */
+/** An actor that quotes prices to customers. During its first few seconds, it also looks up some prices by itself. */
 public final class PriceDesk extends AbstractBehavior<PriceDesk.Command> {
     private static final int ROUNDS = 12;
 
@@ -26,7 +26,7 @@ public final class PriceDesk extends AbstractBehavior<PriceDesk.Command> {
 
     private record Found(Ask ask, Integer cents, Throwable failure) implements Command {}
 
-    /** The kinds of work that the library has done, on whichever thread. */
+    /** The kinds of work that the library has done, on any thread. */
     final Set<String> done;
     int wrongPrices;
     private final Prices prices;

@@ -11,7 +11,7 @@ enum PriceSource {
     HIKARI(HikariPrices::new, "query", "wait for a connection", "renewed connection"),
     GUICE(GuicePrices::create, "provider", "singleton", "interception");
 
-    /** Creates the prices, which tell a consumer about each kind of work that the library does. */
+    /** Creates the price source, which notifies a consumer of each kind of work that the library does. */
     final Function<Consumer<String>, Prices> prices;
     /** The kinds of work that the library must have done after a minute. */
     final List<String> work;

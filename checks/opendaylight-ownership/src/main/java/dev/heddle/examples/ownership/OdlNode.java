@@ -17,7 +17,7 @@ final class OdlNode {
 
     private OdlNode() {}
 
-    /** Starts the controller with a number from 1 to 3, and returns its actor system. */
+    /** Starts the controller with the given number (1 to 3), and returns its actor system. */
     @SuppressWarnings("try") // The service lives as long as the process.
     static ActorSystem start(int number) throws Exception {
         Config config = ConfigFactory.parseString("""

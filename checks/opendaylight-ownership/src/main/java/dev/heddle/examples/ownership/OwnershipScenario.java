@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A scenario in which three controllers register and unregister as candidates for a device. In the end, the device must
+ * A scenario in which three controllers register and unregister as candidates for a device. Eventually, the device must
  * have one owner if it has a candidate, and no owner otherwise.
  */
 final class OwnershipScenario {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows the stale owner without Heddle, without Heddle. The three controllers run in this JVM, and talk over
+ * A reproduction of the stale owner, without Heddle. The three controllers run in this JVM and communicate over
  * loopback. With the argument {@code control}, no controller crashes.
  */
 public final class StaleOwner {
@@ -19,7 +19,7 @@ public final class StaleOwner {
     private StaleOwner() {}
 
     public static void main(String[] arguments) throws Exception {
-        // Lets terminate end an actor system without leaving the cluster, as a crash does.
+        // Makes terminate() stop an actor system without leaving the cluster, as a crash does.
         System.setProperty("akka.coordinated-shutdown.run-by-actor-system-terminate", "off");
         System.setProperty("akka.cluster.jmx.enabled", "off");
         List<ActorSystem> controllers = List.of(OdlNode.start(1), OdlNode.start(2), OdlNode.start(3));

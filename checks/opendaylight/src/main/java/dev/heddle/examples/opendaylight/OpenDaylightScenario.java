@@ -15,7 +15,7 @@ import dev.heddle.system.Invariants;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Three servers of a replicated map on OpenDaylight's Raft, and clients that write to it. */
+/** Three servers of a replicated map built on OpenDaylight's Raft, and clients that write to it. */
 public final class OpenDaylightScenario {
     /**
      * Serializes messages between servers, as a real network would. Otherwise, the servers would share log entries,

@@ -3,8 +3,8 @@ package dev.heddle.examples.opendaylight;
 import java.util.List;
 
 /**
- * Three defects of OpenDaylight's Raft without Heddle, without Heddle. The first argument names the defect. With
- * the second argument {@code control}, one detail differs and the defect does not show.
+ * Reproductions of three defects in OpenDaylight's Raft, without Heddle. The first argument names the defect. With
+ * the second argument {@code control}, one detail differs and the defect does not occur.
  */
 public final class RaftDefects {
 
@@ -25,7 +25,7 @@ public final class RaftDefects {
         }
     }
 
-    /** Delivers n1's vote of term 1 to n3 in term 2. Control: the vote is lost. */
+    /** Delivers n1's vote from term 1 to n3 in term 2. Control: the vote is lost. */
     private static boolean oldVotes(ThreeServers servers, boolean control) throws Exception {
         servers.cut("n2", "n3");
         servers.link("n1", "n3").tell(control ? RelayActor.Mode.DROP : RelayActor.Mode.HOLD, null);
@@ -38,7 +38,7 @@ public final class RaftDefects {
         return servers.leadSameTerm("n2", "n3");
     }
 
-    /** Crashes n1 while its journal writes its vote. Control: the write ends before the crash. */
+    /** Crashes n1 while its journal writes its vote. Control: the write completes before the crash. */
     private static boolean forgottenVote(ThreeServers servers, boolean control) throws Exception {
         servers.cut("n2", "n3");
         if (!control) {

@@ -8,9 +8,9 @@ import java.util.Queue;
 import java.util.function.Supplier;
 import org.apache.commons.lang3.SerializationUtils;
 
-/** One direction of a link between two servers. Like a network connection, it delivers copies in their order. */
+/** One direction of a link between two servers. Like a network connection, it delivers copies of messages in order. */
 final class RelayActor extends AbstractActor {
-    /** A message that changes how the link treats the following messages. */
+    /** A message that changes how the link treats subsequent messages. */
     enum Mode {
         DELIVER, HOLD, DROP
     }

@@ -21,7 +21,7 @@ import org.opendaylight.controller.cluster.raft.messages.RequestVoteReply;
 import org.opendaylight.controller.cluster.raft.persisted.Snapshot;
 import org.opendaylight.yangtools.concepts.Identifier;
 
-/** One server of a replicated map on OpenDaylight's {@link RaftActor}, with its default settings. */
+/** One server of a replicated map built on OpenDaylight's {@link RaftActor}, with its default settings. */
 final class ReplicatedMap extends RaftActor implements RaftActorRecoveryCohort, RaftActorSnapshotCohort {
     /** The map in a snapshot. */
     record MapState(TreeMap<String, Integer> map) implements Snapshot.State {}

@@ -12,11 +12,11 @@ import scala.concurrent.Promise;
 import scala.runtime.BoxedUnit;
 import scala.util.Try;
 
-/** Akka's journal in memory, in which the writes of a server can last until that server crashes. */
+/** Akka's in-memory journal, extended so that a server's writes can stall until that server crashes. */
 final class StallingJournal extends InmemJournal {
     private static final Map<String, Promise<Seq<Try<BoxedUnit>>>> STALLED = new ConcurrentHashMap<>();
 
-    /** Leaves the following writes of a server unfinished. Akka answers in order, so later answers wait too. */
+    /** Leaves a server's subsequent writes unfinished. Akka replies in order, so later replies wait too. */
     static void stall(String server) {
         STALLED.put(server, Futures.promise());
     }

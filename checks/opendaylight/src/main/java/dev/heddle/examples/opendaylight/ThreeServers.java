@@ -52,7 +52,7 @@ final class ThreeServers implements AutoCloseable {
             instances.put(name, server);
             return server;
         })));
-        // A server answers only after its recovery.
+        // A server responds only after it has recovered.
         state(name);
     }
 
@@ -80,7 +80,7 @@ final class ThreeServers implements AutoCloseable {
         start(name);
     }
 
-    /** Lets a server start an election, as the expiry of its timer does. */
+    /** Makes a server start an election, as if its timer had expired. */
     void tellTimeout(String name) {
         boolean follows = state(name).getRaftState().equals("Follower");
         servers.get(name).tell(follows ? TimeoutNow.INSTANCE : ElectionTimeout.INSTANCE, null);
@@ -101,7 +101,7 @@ final class ThreeServers implements AutoCloseable {
         Thread.sleep(1_000);
     }
 
-    /** Prints an event, and the role, term and map that each server has after it. */
+    /** Prints an event, and each server's resulting role, term and map. */
     void show(String event) throws InterruptedException {
         settle();
         StringJoiner states = new StringJoiner(", ");

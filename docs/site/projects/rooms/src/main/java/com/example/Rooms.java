@@ -6,7 +6,7 @@ import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.Terminated;
 
-/** An actor that opens a room for each free name. */
+/** An actor that opens a room for each unused name. */
 class Rooms extends AbstractActor {
     private final Set<String> names = new HashSet<>();
 

@@ -1,4 +1,4 @@
 package dev.heddle.examples.cluster;
 
-/** A seat and the customer who has it. */
+/** A seat and the customer who holds it. */
 public record Booked(String seat, String customer) implements TheatreMessage {}

@@ -61,7 +61,7 @@ public final class Billing {
     }
 
     private Done insertInvoice(String orderId, String customer) {
-        // An order can arrive twice. If the invoice's id follows from the order, the second insert does nothing.
+        // An order can arrive twice. If the invoice's id is derived from the order, the second insert does nothing.
         String id = config.getBoolean("billing.idempotent") ? "invoice-" + orderId : UUID.randomUUID().toString();
         try (ShopTransaction transaction = ShopTransaction.begin(config);
                 PreparedStatement insert = transaction.connection().prepareStatement(INSERT)) {

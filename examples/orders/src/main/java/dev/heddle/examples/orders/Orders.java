@@ -5,7 +5,7 @@ import java.util.TreeSet;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorRef;
 
-/** Takes orders and cancellations from customers. */
+/** An actor that takes orders and cancellations from customers. */
 class Orders extends AbstractActor {
     record Place(int order, int amount) {}
 

@@ -3,7 +3,7 @@ package dev.heddle.examples.broadcast;
 import akka.actor.ActorRef;
 import java.util.List;
 
-/** The bug {@code deliver-first}: delivers a word before relaying it. */
+/** The {@code deliver-first} bug: delivers a word before relaying it. */
 final class EagerBroadcaster extends Broadcaster {
     EagerBroadcaster(List<ActorRef> peers) {
         super(peers);

@@ -4,8 +4,8 @@ import akka.actor.ActorRef;
 import java.util.List;
 
 /**
- * Relays a word to all peers before delivering it, so that a delivered word reaches every correct node (Hadzilacos
- * and Toueg 1994).
+ * A broadcaster that relays a word to all peers before delivering it, so that a delivered word reaches every correct
+ * node (Hadzilacos and Toueg 1994).
  */
 final class RelayingBroadcaster extends Broadcaster {
     RelayingBroadcaster(List<ActorRef> peers) {

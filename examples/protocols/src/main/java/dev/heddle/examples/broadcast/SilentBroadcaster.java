@@ -3,7 +3,7 @@ package dev.heddle.examples.broadcast;
 import akka.actor.ActorRef;
 import java.util.List;
 
-/** The bug {@code no-relay}: delivers words without relaying them. */
+/** The {@code no-relay} bug: delivers words without relaying them. */
 final class SilentBroadcaster extends Broadcaster {
     SilentBroadcaster(List<ActorRef> peers) {
         super(peers);

@@ -2,7 +2,7 @@ package dev.heddle.examples.commit;
 
 import akka.actor.ActorRef;
 
-/** The bug {@code gives-up-alone}: aborts a transaction after a yes vote if the decision is late. */
+/** The {@code gives-up-alone} bug: aborts a transaction after a yes vote if the decision is late. */
 final class ImpatientParticipant extends Participant {
     ImpatientParticipant(String name, Journal journal, ActorRef coordinator) {
         super(name, journal, coordinator);

@@ -8,7 +8,7 @@ interface Journal {
         String transaction();
     }
 
-    /** A yes vote of a participant. */
+    /** A participant's yes vote. */
     record Prepared(String transaction) implements Entry {}
 
     /** The outcome of a transaction. */
@@ -17,6 +17,6 @@ interface Journal {
     /** Writes an entry and makes it durable before returning. */
     void force(Entry entry);
 
-    /** Returns all entries, the oldest first. */
+    /** Returns all entries, oldest first. */
     List<Entry> entries();
 }

@@ -7,15 +7,15 @@ final class Protocol {
     /** A client's request to the coordinator to run a transaction. */
     record Begin(String transaction) {}
 
-    /** Asks a participant if it can commit. */
+    /** A message that asks a participant if it can commit. */
     record Prepare(String transaction) {}
 
     /** A participant's vote. After voting yes, the participant must wait for the coordinator's decision. */
     record Vote(String transaction, String participant, boolean yes) {}
 
-    /** Tells a participant the outcome. */
+    /** A message that tells a participant the outcome. */
     record Decision(String transaction, CommitOutcome outcome) {}
 
-    /** Asks the coordinator for the outcome. */
+    /** A request to the coordinator for the outcome. */
     record Inquire(String transaction) {}
 }

@@ -3,7 +3,7 @@ package dev.heddle.examples.commit;
 import dev.heddle.api.experimental.Disk;
 import java.util.List;
 
-/** The bug {@code no-sync}: a journal that writes entries without syncing them. */
+/** The {@code no-sync} bug: a journal that writes entries without syncing them. */
 record UnsyncedJournal(Disk disk) implements Journal {
     @Override
     public void force(Entry entry) {

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 class Detector extends AbstractActorWithTimers {
     record Heartbeat(String from) {}
 
-    /** Signals that a peer's heartbeat is late. */
+    /** A signal that a peer's heartbeat is late. */
     private record Late(String peer) {}
 
     private static final String TICK = "tick";

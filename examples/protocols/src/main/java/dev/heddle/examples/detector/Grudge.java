@@ -3,7 +3,7 @@ package dev.heddle.examples.detector;
 import akka.actor.ActorRef;
 import java.util.Map;
 
-/** The bug {@code grudge}: a detector that suspects a peer forever. */
+/** The {@code grudge} bug: a detector that suspects a peer forever. */
 final class Grudge extends Detector {
     Grudge(String name, Map<String, ActorRef> peers, Patience patience) {
         super(name, peers, patience);

@@ -6,7 +6,7 @@ import java.time.Duration;
 enum Patience {
     /** A constant timeout. */
     FIXED(Duration.ZERO),
-    /** A timeout that grows after each wrong suspicion (Chandra and Toueg, J. ACM 43(2), 1996, Figure 10). */
+    /** A timeout that grows after each false suspicion (Chandra and Toueg, J. ACM 43(2), 1996, Figure 10). */
     LEARNING(Duration.ofMillis(500));
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -17,7 +17,7 @@ enum Patience {
         this.growth = growth;
     }
 
-    /** Returns the timeout after the given number of wrong suspicions. */
+    /** Returns the timeout after the given number of false suspicions. */
     Duration after(int mistakes) {
         return TIMEOUT.plus(growth.multipliedBy(mistakes));
     }

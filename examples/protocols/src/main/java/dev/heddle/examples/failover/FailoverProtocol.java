@@ -6,11 +6,11 @@ import java.util.List;
 final class FailoverProtocol {
     private FailoverProtocol() {}
 
-    /** Tells a switch that the link at a port is cut. */
+    /** A notification to a switch that the link on a port is cut. */
     record Cut(int port) {}
 
     /**
-     * Tells the controllers which links of a switch are dead.
+     * A report to the controllers of a switch's dead links.
      *
      * @param from the switch
      * @param number the sequence number, incremented each time a link fails
@@ -19,13 +19,13 @@ final class FailoverProtocol {
     record Report(String from, int number, List<Integer> dead) {}
 
     /**
-     * Tells a switch which port to use.
+     * A rule that tells a switch which port to use.
      *
      * @param generation 1 for the first master, 2 for its successor
      * @param port the port, or 0 for none
      */
     record Forward(int generation, int port) {}
 
-    /** Asks a switch for its current report. */
+    /** A request for a switch's current report. */
     record Ask() {}
 }

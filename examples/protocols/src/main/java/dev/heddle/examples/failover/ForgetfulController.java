@@ -2,7 +2,7 @@ package dev.heddle.examples.failover;
 
 import dev.heddle.examples.failover.FailoverProtocol.Report;
 
-/** The bug {@code forgetful-standby}: the standby ignores all reports. */
+/** The {@code forgetful-standby} bug: the standby ignores all reports. */
 final class ForgetfulController extends Controller {
     ForgetfulController(Post post) {
         super(post);

@@ -5,7 +5,7 @@ import akka.actor.ActorRef;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** A fork, given to one philosopher at a time in the order of their requests. */
+/** A fork, given to one philosopher at a time in request order. */
 final class Fork extends AbstractActor {
     /** The messages between a fork and its philosophers. */
     enum Word {

@@ -3,7 +3,7 @@ package dev.heddle.examples.pingpong;
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
 
-/** Sends a ball to pong for each {@code serve}, and counts the balls that come back. */
+/** An actor that sends a ball to pong for each {@code serve}, and counts the balls that come back. */
 final class Ping extends AbstractActor {
     private final ActorRef pong;
     private int served;

@@ -9,13 +9,13 @@ import java.util.zip.CRC32;
  * durable.
  */
 sealed interface RegisterMessage {
-    /** Asks for a replica's copy. */
+    /** A request for a replica's copy. */
     record Query(int start, int number) implements RegisterMessage {}
 
     /** The reply to a {@link Query}. */
     record Holding(int start, int number, int counter, String writer, String value) implements RegisterMessage {}
 
-    /** Asks a replica to store a copy unless it has a newer one. */
+    /** A request for a replica to store a copy unless it has a newer one. */
     record Store(int start, int number, int counter, String writer, String value) implements RegisterMessage {}
 
     /** The reply to a {@link Store}. */

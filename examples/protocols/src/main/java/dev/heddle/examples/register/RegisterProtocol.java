@@ -25,7 +25,7 @@ enum RegisterProtocol {
         };
     }
 
-    /** Returns true if the protocol claims to answer again after all nodes have recovered. */
+    /** Returns true if the protocol claims to respond again after all nodes have recovered. */
     boolean survivesRestarts() {
         return this == DURABLE || this == CHECKSUMS;
     }

@@ -9,13 +9,13 @@ import java.util.Map;
 
 /**
  * A replica that forwards every request to the first node, which broadcasts all requests in a total order. The replica
- * answers its client when it receives the broadcast. Assumes that all messages arrive, in order.
+ * replies to its client when it receives the broadcast. Assumes that all messages arrive, in order.
  */
 final class SequencedRegister extends AbstractActor implements Replica {
-    /** Sends a client's request to the first node. */
+    /** A client's request, forwarded to the first node. */
     record Submit(int ticket, Request request) {}
 
-    /** Tells all nodes which request to apply next. */
+    /** A broadcast that tells all nodes which request to apply next. */
     record Perform(ActorRef origin, int ticket, Request request) {}
 
     private final List<ActorRef> replicas;

@@ -7,16 +7,16 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 
-/** An account that tellers read and write. The version of the balance detects concurrent writes. */
+/** An account that tellers read and write. The balance is versioned to detect concurrent writes. */
 final class Account extends AbstractBehavior<Account.Command> {
     /** A request to an account. */
     sealed interface Command {}
 
-    /** Asks for the balance. */
+    /** A request for the balance. */
     record Read(ActorRef<Balance> replyTo) implements Command {}
 
     /**
-     * Replaces the balance.
+     * A request to replace the balance.
      *
      * @param version the version of the balance from which the new one was computed
      */

@@ -11,7 +11,7 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** An order. It is charged at the payment service, and then recorded as paid. */
+/** An order. It is charged through the payment service, and then recorded as paid. */
 public final class OrderEntity extends EventSourcedBehavior<OrderEntity.Command, OrderEntity.Paid, OrderEntity.State> {
 
     static final EntityTypeKey<Command> KEY = EntityTypeKey.create(Command.class, "Order");

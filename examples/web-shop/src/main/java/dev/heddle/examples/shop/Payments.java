@@ -9,7 +9,7 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.pattern.Patterns;
 
-/** The client of the payment service. It repeats a request that has failed. */
+/** The payment service client. It retries failed requests. */
 final class Payments {
 
     private static final int ATTEMPTS = 3;

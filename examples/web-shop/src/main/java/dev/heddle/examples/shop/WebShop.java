@@ -13,7 +13,7 @@ import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
 
-/** One node of the shop. {@code POST /orders/ID} pays an order; the body is its price in cents. */
+/** One node of the shop. {@code POST /orders/ID} pays for an order; the body is its price in cents. */
 public final class WebShop extends AllDirectives {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

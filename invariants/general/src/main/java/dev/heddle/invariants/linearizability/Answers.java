@@ -2,7 +2,7 @@ package dev.heddle.invariants.linearizability;
 
 import dev.heddle.harness.invariant.Reply;
 
-/** Classifies the replies that clients get. */
+/** A classifier for the replies that clients receive. */
 @FunctionalInterface
 public interface Answers {
     /** The effect of an operation, according to its reply. */

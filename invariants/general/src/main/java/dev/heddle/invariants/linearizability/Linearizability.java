@@ -20,14 +20,14 @@ import java.util.function.Predicate;
  * Linearizability: there is an order of the clients' operations that respects real time and explains every reply
  * (Herlihy and Wing, 1990).
  *
- * <p>Checked after each reply to a client, so an execution ends with the first answer that no order explains. Each
+ * <p>Checked after each reply to a client, so an execution ends with the first reply that no order explains. Each
  * part of the data is checked separately, which is exact, because linearizability is local (Herlihy and Wing, Theorem
  * 1).
  *
  * <p>There are no false alarms. An operation without a reply, or with a reply of unknown meaning, may have taken
  * effect at any time since its invocation, or never. An operation that the client retried or the network duplicated is
  * one operation, and its first result counts. A refusal counts only while there is one copy of the command, because it
- * does not tell which copy was refused. If a search reaches its limit, the part is no longer checked, and the
+ * does not indicate which copy was refused. If a search reaches its limit, the part is no longer checked, and the
  * execution is {@linkplain Monitor#gaveUp undecided}.
  *
  * @param <S> the state of the data
@@ -55,7 +55,7 @@ public final class Linearizability<S> implements Invariant {
         return new Linearizability<>(Model.of(spec), answer -> Meaning.RESULT, DEFAULT_BOUND, false);
     }
 
-    /** Returns a copy that classifies answers as results, refusals or unknown outcomes. */
+    /** Returns a copy that classifies replies as results, refusals or unknown outcomes. */
     public Linearizability<S> withAnswers(Answers meanings) {
         return new Linearizability<>(model, meanings, bound, repeating);
     }

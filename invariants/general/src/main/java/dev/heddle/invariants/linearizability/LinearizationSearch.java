@@ -12,21 +12,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Searches for an order of the operations on one part of the data that explains every reply.
+ * A search for an order of the operations on one part of the data that explains every reply.
  *
  * <p>The search is depth first, as in Jeannette Wing and Chun Gong, "Testing and Verifying Concurrent Objects", 1993.
  * The operation that is <i>due</i> is the first answered operation that is not in the order yet. The next operation in
  * the order must have been invoked before the due operation was answered. Candidates are tried in an order that rarely
  * needs a second try: answered operations that change nothing, the due operation, operations after which the due
- * operation's answer is right, and the others. Pending operations may stay out of the order; each one in it is a
+ * operation's reply is correct, and the others. Pending operations may be left out of the order; each one in it is a
  * <i>guess</i>.
  *
  * <p>The search skips the following without losing a solution: whenever a skipped branch leads to a valid order,
- * another branch leads to one with as few operations.
+ * another branch leads to one that is no longer.
  * <ul>
- *   <li>A configuration that was visited before with the same guesses or fewer. A configuration is the set of the
- *       answered operations in the order so far, with the state they lead to (Gavin Lowe, "Testing for
- *       Linearizability", 2017).
+ *   <li>A configuration that was visited before with the same guesses or fewer. A configuration is the set of answered
+ *       operations in the order so far, with the state they lead to (Gavin Lowe, "Testing for Linearizability", 2017).
  *   <li>A guess that changes nothing, or after which the next operation leads to the state that it would have led to
  *       without the guess.
  *   <li>All operations of one kind except the first answered, because they are interchangeable.
@@ -52,7 +51,7 @@ final class LinearizationSearch<S> {
 
     private record Configuration(BitSet answered, State<?> state) {}
 
-    /** A configuration on the current path, with the candidates for the next operation as far as they are known. */
+    /** A configuration on the current path, with the candidates known so far for the next operation. */
     private static final class Frame<S> {
         /** The operation that led to this configuration, or null at the beginning. */
         final Entry last;
@@ -65,7 +64,7 @@ final class LinearizationSearch<S> {
         /** The reads that directly follow the last operation. */
         final List<Entry> reads = new ArrayList<>(0);
         final BitSet answered;
-        /** The place of the first answered operation that is not in the order. */
+        /** The position of the first answered operation that is not in the order. */
         int due;
         List<Entry> likely;
         List<Entry> others;
@@ -189,7 +188,7 @@ final class LinearizationSearch<S> {
         path.add(frame);
     }
 
-    /** Appends all reads that may come next and have the right reply. */
+    /** Appends all reads that may come next and have the correct reply. */
     private void read(Frame<S> frame) {
         List<Entry> answered = history.answered();
         int looked = -1;
@@ -251,8 +250,8 @@ final class LinearizationSearch<S> {
     }
 
     /**
-     * Returns the other operations that change the state, beginning with those that make the due operation's answer
-     * right.
+     * Returns the other operations that change the state, beginning with those that make the due operation's reply
+     * correct.
      */
     private List<Entry> others(Frame<S> frame) {
         List<Entry> leading = new ArrayList<>();

@@ -17,7 +17,7 @@ final class OperationHistory<S> {
      * An operation in a history.
      *
      * @param number identifies the operation within the history
-     * @param place the position among the answered operations, by the time of their replies
+     * @param place the position among the answered operations, ordered by reply time
      */
     record Entry(int number, Operation operation, Kind kind, int place, boolean isRead) {
         boolean isPending() {
@@ -81,7 +81,7 @@ final class OperationHistory<S> {
         return steps;
     }
 
-    /** Returns the answered operations, by the time of their replies. */
+    /** Returns the answered operations, ordered by reply time. */
     List<Entry> answered() {
         return answered;
     }
@@ -91,7 +91,7 @@ final class OperationHistory<S> {
         return pending;
     }
 
-    /** Returns a new list of all operations, in the order of their invocation. */
+    /** Returns a new list of all operations, in invocation order. */
     List<Operation> operations() {
         List<Operation> all = new ArrayList<>();
         answered.forEach(e -> all.add(e.operation));

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The operations on one part of the data so far, with an order that explains their replies.
  *
- * <p>After each reply the order is extended. If that is not possible, its last operations are ordered anew, then twice
+ * <p>After each reply the order is extended. If that is not possible, its last operations are reordered, then twice
  * as many, and so on. If that takes too much work, a search orders all operations. Only this search can show that there
  * is no valid order.
  *
@@ -50,7 +50,7 @@ final class Part<S> {
         return ordered ? check(removed) : Verdict.LINEARIZABLE;
     }
 
-    /** Finds an order after a change of one operation, which may be in the current order as a guess. */
+    /** Finds an order after a change to one operation, which may be in the current order as a guess. */
     private Verdict check(Entry changed) {
         if (undecided) {
             return Verdict.UNKNOWN;

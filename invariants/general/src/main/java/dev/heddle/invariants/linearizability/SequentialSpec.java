@@ -14,14 +14,14 @@ public interface SequentialSpec<S> {
     /**
      * Performs an operation.
      *
-     * @param answer the reply to the client, or null if it is unknown and any answer is right
+     * @param answer the reply to the client, or null if it is unknown and any reply is acceptable
      * @return the state afterwards, or null if the reply is wrong in this state
      */
     S step(S state, String command, Reply answer);
 
     /**
      * Returns the part of the data that an operation concerns, such as the key in {@code put k v}. Operations on
-     * different parts must not affect each other: each part is checked by itself, and begins in {@link #initial()}.
+     * different parts must not affect each other: each part is checked separately and starts in {@link #initial()}.
      */
     default String part(String command) {
         return "";

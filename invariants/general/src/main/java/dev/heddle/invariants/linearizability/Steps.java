@@ -10,14 +10,14 @@ import java.util.Map;
  * @param <S> the state of the data
  */
 final class Steps<S> {
-    /** Operations with equal commands and equal replies are of one kind. */
+    /** A group of operations with equal commands and equal replies. */
     record Kind(String command, Reply answer) {
         static Kind of(Operation operation) {
             return new Kind(operation.command(), operation.answer());
         }
     }
 
-    /** A state that was reached, and the known states after it; null stands for a wrong answer. */
+    /** A state that was reached, and its known successors; null stands for a wrong reply. */
     static final class State<S> {
         private final S value;
         private final Map<Kind, State<S>> next = new HashMap<>();

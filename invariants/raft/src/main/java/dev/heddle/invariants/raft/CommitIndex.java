@@ -5,10 +5,10 @@ import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
 /**
- * The commit index increases monotonically and lies within the log (the paper, Figure 2: "State", and AppendEntries
- * rule 5).
+ * The invariant that the commit index increases monotonically and lies within the log (the paper, Figure 2: "State",
+ * and AppendEntries rule 5).
  *
- * <p>This is not a property of Figure 3 but a sign that one is about to break, so it is not among {@link
+ * <p>This is not a Figure 3 property but a sign that one is about to break, so it is not among {@link
  * RaftInvariants#all()}: it would end an execution before the well-known property fails.
  *
  * <p>There are no false alarms. The commit index is volatile, so it is compared only within one {@link

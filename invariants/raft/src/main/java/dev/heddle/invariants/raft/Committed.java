@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The entries that were committed at any time of one execution, including the last entries of snapshots. Each is stored
+ * The entries that were committed at any point in an execution, including the last entries of snapshots. Each is stored
  * with the first node seen to have committed it and that node's term. This class also tracks how far each node's log
  * has been checked. A crash does not reset that, because entries that agreed once agree forever.
  *
@@ -31,7 +31,7 @@ final class Committed {
         ends = new long[nodes];
     }
 
-    /** Returns true if a node's committed entries are those of the last check. */
+    /** Returns true if a node's committed entries are unchanged since the last check. */
     boolean unchanged(int node, RaftLog log, long end) {
         return log == logs[node] && end == ends[node];
     }
@@ -95,7 +95,7 @@ final class Committed {
     }
 
     /**
-     * Adds the last entry that the log has compacted, if its term is given and the entry is unknown. It was applied,
+     * Adds the last entry that the log compacted, if its term is given and the entry is unknown. It was applied,
      * so it was committed, perhaps in the very step that compacted it.
      *
      * @return its index, or 0 if nothing was added
@@ -110,7 +110,7 @@ final class Committed {
     }
 
     /**
-     * Replaces a {@link #COMPACTED} placeholder by the log's command, if the terms match.
+     * Replaces a {@link #COMPACTED} placeholder with the log's command, if the terms match.
      *
      * @return true if the command was added
      */

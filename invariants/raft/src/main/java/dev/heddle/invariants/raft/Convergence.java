@@ -19,31 +19,32 @@ import java.util.Set;
  * in its term, its entries of that term are committed, and all members know that (the paper, §5.2 and §5.6; the thesis,
  * §3.9).
  *
- * <p>It is checked only at the recovery phase of an execution. If the target has a probe, which must be a command that is
+ * <p>It is checked only at the end of the recovery phase. If the target has a probe, which must be a command that is
  * appended to the log, an entry of the leader's own term must be committed. Without a probe, the existing entries must
  * be committed.
  *
- * <p>In simulated time a probe may be in flight. There it is enough that the leader has committed an entry of its
- * term, and that the other members know of one. Latencies must be much shorter than election timeouts (§5.6).
+ * <p>In simulated time a probe may be in flight. In that model it is enough that the leader has committed an entry of
+ * its term, and that the other members know of one. Latencies must be much shorter than election timeouts (§5.6).
  *
- * <p>In asynchronous time there are no false alarms. At the recovery phase messages take no time, so an election is over
- * before the next timer fires. A server whose log is behind may fire first and is refused, but it does not delay
- * the others, because only a granted vote or a leader resets their timers (§5.2). The first candidate with a majority's
- * votes wins. That takes at most two election timeouts, and one more with PreVote or CheckQuorum. Members that are down
- * or have stopped need not follow. A removed server that does not know of its removal may depose leaders forever (§6),
- * but there is time to converge between two of its elections, and converging once is enough.
+ * <p>In asynchronous time there are no false alarms. During the recovery phase messages take no time, so an election is
+ * over before the next timer fires. A server whose log is behind may time out first and be denied votes, but it does
+ * not delay the others, because only a granted vote or a leader resets their timers (§5.2). The first candidate with a
+ * majority's votes wins. That takes at most two election timeouts, and one more with PreVote or CheckQuorum. Members
+ * that are down or have stopped need not follow. A removed server that does not know of its removal may depose leaders
+ * forever (§6), but there is time to converge between two of its elections, and converging once is enough.
  *
- * <p>If links are severed for good, Raft by itself promises nothing (Howard and Abraham, "Raft does not guarantee
+ * <p>If links are severed permanently, Raft by itself promises nothing (Howard and Abraham, "Raft does not guarantee
  * liveness in the face of network faults", 2020). With PreVote and CheckQuorum (the thesis, §9.6 and §6.2) it converges
- * if there is a core: a majority of the members that reach each other in both directions. A leader without answers from
+ * if there is a core: a majority of the members that reach each other in both directions. A leader without replies from
  * a majority steps down. Then the member of the core with the best log can win the core's pre-votes and votes. Once a
- * majority hears a leader and answers it, no other server gets a majority's pre-votes, so terms stop rising. This is
- * checked only if all servers have the same membership. The last leader must have stayed for some time, because each of
- * several alternating leaders may look stable for a moment. Members that cannot reach the leader, or that it cannot
- * reach, need not follow. Without a core nothing is promised: the only server that reaches a majority may lack entries
- * (Ng, Haridi, Carbone, "Omni-Paxos", EuroSys 2023).
+ * majority hears from a leader and responds to it, no other server gets a majority's pre-votes, so terms stop rising.
+ * This is checked only if all servers have the same membership. The last leader must have remained leader for some
+ * time, because each of several alternating leaders may look stable for a moment. Members that cannot reach the leader,
+ * or that it cannot reach, need not follow. Without a core nothing is promised: the only server that reaches a majority
+ * may lack entries (Ng, Haridi, Carbone, "Omni-Paxos", EuroSys 2023).
  *
- * @param stays how long a leader must stay if links are severed, or null if nothing is promised then
+ * @param stays how long a leader must keep its leadership if links are severed, or null if nothing is promised in that
+ *     case
  */
 record Convergence(Duration stays) implements Invariant {
     static final String ID = "convergence";
@@ -113,7 +114,7 @@ record Convergence(Duration stays) implements Invariant {
         return straggler(cluster, leader, view);
     }
 
-    /** Returns true if all servers have the same membership, of which a majority reach each other. */
+    /** Returns true if all servers have the same membership, and a majority of the members can reach each other. */
     private static boolean hasCore(Cluster cluster) {
         Set<String> members = null;
         BitSet voters = new BitSet();
@@ -159,7 +160,7 @@ record Convergence(Duration stays) implements Invariant {
         return cluster.simulated() && isProbed(cluster);
     }
 
-    /** Returns true if the last committed entry is of a term, or is not known because it was compacted. */
+    /** Returns true if the last committed entry is from the given term, or is not known because it was compacted. */
     private static boolean hasCommittedIn(long term, RaftView view) {
         long index = view.commitIndex();
         return index > 0 && index <= view.log().lastIndex()

@@ -12,26 +12,26 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
- * Durability: a command that a client was told is committed survives any crash of a minority, and a crash and a
+ * Durability: a command that a client was told is committed survives any crash of a minority, and the crash and
  * recovery of all servers (the paper, §5.3 and §8; the thesis, §3.8).
  *
  * <p>The function {@code acknowledged} reads the index of the committed command from a reply. The entry is the one
- * that the answering server holds at this index at that moment. From then on
+ * that the replying server holds at this index at that moment. From then on
  * <ol>
  *   <li>each leader of a term above that server's term must hold the entry, and
  *   <li>when a server loses the entry in a crash, a majority must still be able to hold it. A server that is down, or
  *       has the entry in a snapshot, counts as holding it.
  * </ol>
- * A server that acknowledges an index beyond the end of its log violates the property at once. Durability is stricter
- * than Leader Completeness, which trusts commit indexes: it also fails when a majority has lost the entry but has not
- * elected a leader yet. Entries that are lost without a crash, such as by an actor that its supervisor restarts, are
- * left to the properties of Figure 3, which name the cause.
+ * A server that acknowledges an index beyond the end of its log violates the property immediately. Durability is
+ * stricter than Leader Completeness, which trusts commit indexes: it also fails when a majority has lost the entry but
+ * has not elected a leader yet. Entries that are lost without a crash, such as by an actor that its supervisor
+ * restarts, are left to the properties of Figure 3, which name the cause.
  *
- * <p>There are no false alarms. A server answers after applying the entry, so the entry was committed in a term not
- * above the server's, and the first rule is Leader Completeness (see there for the proof). For the second rule, a
- * majority had the entry on disk before it was committed. Each of these servers gives it up only for the entries of a
- * later leader, which has it too, or for a snapshot that covers it. The second rule holds for one membership only, so
- * it is no longer applied once two servers have shown different ones.
+ * <p>There are no false alarms. A server replies after applying the entry, so the entry was committed in a term not
+ * above the server's, and the first rule is Leader Completeness (see that invariant for the proof). For the second
+ * rule, a majority had the entry on disk before it was committed. Each of these servers discards it only in favor of
+ * the entries of a later leader, which has it too, or of a snapshot that covers it. The second rule holds for one
+ * membership only, so it is no longer applied once two servers have reported different memberships.
  */
 final class Durability extends RaftProperty {
     static final String ID = "durability";
@@ -79,7 +79,7 @@ final class Durability extends RaftProperty {
     private final Object[] answering;
     /** The term that each node led when last seen, or {@link #NONE} if it did not lead. */
     private final long[] led;
-    /** The membership that each node showed last, or {@link #NOTHING}. */
+    /** The membership that each node last reported, or {@link #NOTHING}. */
     private final Object[] shown;
     private boolean membersKnown;
     private Set<String> members;
@@ -127,7 +127,7 @@ final class Durability extends RaftProperty {
         return null;
     }
 
-    /** Records the new answers to clients. */
+    /** Records new replies to clients. */
     private Violation readAnswers(Cluster cluster) {
         List<ClientEvent> events = cluster.clients();
         Violation violation = null;

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * All entries that were in any log at any time of one execution. For each index and term, it stores the command and
+ * All entries that were in any log at any point in an execution. For each index and term, it stores the command and
  * the term of the previous entry, each with the nodes that held it.
  */
 final class EntryHistory {

@@ -25,7 +25,7 @@ import java.util.List;
  *       T > u got a vote from one of these servers, which stored the entry <i>before</i> it voted; afterwards it would
  *       have refused the entry, being in term T. So by §5.4.3 the leader's log contained e when it was elected, and
  *       from then on (Leader Append-Only).
- *   <li>T > t implies T > u. The commit may come <i>after</i> the election, if a deposed leader gets its last
+ *   <li>T > t implies T > u. The commit may come <i>after</i> the election, if a deposed leader receives its last
  *       acknowledgements late; step 2 does not depend on that.
  * </ol>
  * Recording a later term than u for an entry only weakens the check. Step 2 also holds for configuration changes by

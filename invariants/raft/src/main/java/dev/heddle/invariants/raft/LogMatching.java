@@ -8,16 +8,16 @@ import java.util.List;
  * Log Matching: if two logs contain an entry with the same index and term, then the logs are identical in all entries
  * up through the given index (the paper, Figure 3, §5.3).
  *
- * <p>The logs of two servers are compared at any two times of an execution, where both hold an entry. Entries that
- * were truncated, compacted or lost in a crash still count.
+ * <p>The logs of two servers are compared at any two points in an execution, at the indexes where both hold an entry.
+ * Entries that were truncated, compacted or lost in a crash still count.
  *
  * <p>Only a few entries have to be compared. Call an index <i>sound</i> for two logs if equal terms there imply equal
- * commands there and equal terms at the index before. (A snapshot tells the term of its last entry; if it does not,
+ * commands there and equal terms at the index before. (A snapshot records the term of its last entry; if it does not,
  * that term is not compared.) The property holds if and only if every index is sound: equal terms at a sound index
- * imply an equal entry there and equal terms one before, and so on down, which is the paper's own induction (§5.3).
- * Soundness of an index depends only on the entries at the index and before it. So when a log changes from index k on,
- * only the entries from k on are looked up in {@link EntryHistory}, which covers all logs so far. If the snapshot
- * before the log changes, the first entry is looked up as well.
+ * imply an equal entry there and equal terms at the previous index, and so on down, which is the paper's own induction
+ * (§5.3). Soundness of an index depends only on the entries at the index and before it. So when a log changes from
+ * index k on, only the entries from k on are looked up in {@link EntryHistory}, which covers all logs so far. If the
+ * snapshot before the log changes, the first entry is looked up as well.
  *
  * <p>There are no false alarms. A term has one leader, which creates at most one entry per index, always after the
  * same previous entry, and its log holds both as long as it leads. All other servers hold copies, which the
@@ -76,7 +76,9 @@ final class LogMatching extends RaftProperty {
         return term != other && term != RaftLog.UNKNOWN_TERM && other != RaftLog.UNKNOWN_TERM;
     }
 
-    /** Compares with the current logs first, since two current logs explain more than an entry that is gone. */
+    /**
+     * Compares with the current logs first, since two current logs explain more than an entry that no longer exists.
+     */
     private Violation compareWithOthers(Cluster cluster, int node, RaftLog log, long from) {
         for (int other = 0; other < logs.length; other++) {
             if (other != node && cluster.view(other) instanceof RaftView view) {

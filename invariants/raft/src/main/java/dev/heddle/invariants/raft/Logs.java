@@ -3,7 +3,7 @@ package dev.heddle.invariants.raft;
 import dev.heddle.invariants.Text;
 import java.util.Objects;
 
-/** Comparisons of logs that several invariants use. */
+/** Log comparisons shared by several invariants. */
 final class Logs {
     private Logs() {}
 
@@ -17,7 +17,7 @@ final class Logs {
         return Objects.equals(a.commandAt(index), b.commandAt(index));
     }
 
-    /** Returns the first index from which on {@code now} may differ from {@code before}, which may be null. */
+    /** Returns the first index at which {@code now} may differ from {@code before}, which may be null. */
     static long firstChanged(RaftLog now, RaftLog before) {
         long first = now.firstIndex();
         return before == null || first < before.firstIndex() ? first : Math.max(first, now.commonPrefix(before) + 1);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A log copied into a list, for tests and for a Raft that changes its log in place.
+ * A log copied into a list, for tests and for a Raft implementation that modifies its log in place.
  *
  * @param firstIndex the index of the first entry in the list, or of the next one if the list is empty
  * @param termBefore see {@link RaftLog#termBefore()}
@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record PlainLog(long firstIndex, long termBefore, List<Entry> entries) implements RaftLog {
     /**
-     * An entry of the log.
+     * A log entry.
      *
      * @param term the term in which a leader received the command
      * @param command a value with {@code equals}, may be null
@@ -72,7 +72,7 @@ public record PlainLog(long firstIndex, long termBefore, List<Entry> entries) im
         return Math.toIntExact(index - firstIndex);
     }
 
-    /** Returns the entries as {@code [1:append w7, 2:append w8]}, after the first index if that is not 1. */
+    /** Returns the entries as {@code [1:append w7, 2:append w8]}, prefixed with the first index if it is not 1. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(firstIndex == 1 ? "[" : "from " + firstIndex + " [");

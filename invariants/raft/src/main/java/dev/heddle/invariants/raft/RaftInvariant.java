@@ -9,7 +9,7 @@ import java.util.function.IntFunction;
 /**
  * An invariant that checks a {@link RaftProperty} on the node that acted, if that node's view is a {@link RaftView}.
  *
- * @param factory creates the property for a number of nodes
+ * @param factory creates the property for the given number of nodes
  */
 record RaftInvariant(String id, String needs, IntFunction<RaftProperty> factory) implements Invariant {
 

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Invariants of Raft. They check the nodes whose view is a {@link RaftView} and ignore other nodes.
+ * Raft invariants. They check the nodes whose view is a {@link RaftView} and ignore other nodes.
  *
  * <p>Each can be used by itself.
  */
 public final class RaftInvariants {
     private RaftInvariants() {}
 
-    /** Returns the five properties of Figure 3 in the paper, in its order. */
+    /** Returns the five properties of Figure 3 in the paper, in the order listed there. */
     public static List<Invariant> all() {
         return List.of(electionSafety(), leaderAppendOnly(), logMatching(), leaderCompleteness(), stateMachineSafety());
     }
@@ -47,7 +47,7 @@ public final class RaftInvariants {
 
     /**
      * Returns {@code durability}: a command that a client was told is committed survives any crash of a minority, and
-     * a crash and a recovery of all servers (§5.3, §8).
+     * the crash and recovery of all servers (§5.3, §8).
      *
      * @param acknowledged returns the index at which a reply says a command is committed, or 0 for other replies
      */
@@ -65,9 +65,9 @@ public final class RaftInvariants {
     }
 
     /**
-     * Returns {@code convergence} for a Raft with PreVote and CheckQuorum. It is also checked if links are severed for
-     * good, as long as a majority of the members reach each other in both directions. Then a leader must emerge and
-     * stay, and commands must be committed.
+     * Returns {@code convergence} for a Raft implementation with PreVote and CheckQuorum. It is also checked if links
+     * are severed permanently, as long as a majority of the members reach each other in both directions. Then a leader
+     * must emerge and remain leader, and commands must be committed.
      *
      * @param stays how long the leader must have led by then; several times the longest election timeout
      */

@@ -3,8 +3,8 @@ package dev.heddle.invariants.raft;
 /**
  * A server's log as an immutable value: the entries from {@link #firstIndex()} to {@link #lastIndex()}.
  *
- * <p>Invariants keep logs of earlier steps and compare them with current ones. If a Raft changes its log in place, copy
- * the log after each change ({@link PlainLog}).
+ * <p>Invariants keep logs from earlier steps and compare them with current ones. If an implementation modifies its log
+ * in place, copy the log after each change ({@link PlainLog}).
  */
 public interface RaftLog {
     /** The value for an unknown term. */
@@ -13,7 +13,7 @@ public interface RaftLog {
     /** Returns the index of the first entry that is not compacted, or 1 if none has been compacted. */
     long firstIndex();
 
-    /** Returns the term of the entry before the first, as the snapshot tells it, or {@link #UNKNOWN_TERM}. */
+    /** Returns the term of the entry before the first, as recorded in the snapshot, or {@link #UNKNOWN_TERM}. */
     default long termBefore() {
         return UNKNOWN_TERM;
     }
@@ -34,7 +34,7 @@ public interface RaftLog {
      * Returns the end of the common part of this log and another: the highest index up to which the logs hold the same
      * entries, at the indexes that both hold.
      *
-     * <p>Called once per change of a log, with the log before the change. Logs that share structure should answer
+     * <p>Called once per change of a log, with the log before the change. Logs that share structure should compute this
      * without comparing every entry.
      */
     default long commonPrefix(RaftLog other) {

@@ -4,7 +4,7 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 
-/** A safety property of Raft. Each instance keeps the history of one execution. */
+/** A Raft safety property. Each instance keeps the history of one execution. */
 abstract class RaftProperty {
 
     /** Checks a node that has acted and is up. Returns the violation, or null if the property holds. */

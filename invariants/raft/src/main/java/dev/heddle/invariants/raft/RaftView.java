@@ -18,7 +18,7 @@ public interface RaftView extends NodeView {
     /** Returns the latest term the server has seen; never negative. */
     long term();
 
-    /** Returns the candidate that got the server's vote in this term, or null. */
+    /** Returns the candidate that received the server's vote in this term, or null. */
     String votedFor();
 
     /** Returns true if the server believes it is the elected leader of {@link #term()}. */
@@ -31,7 +31,7 @@ public interface RaftView extends NodeView {
      * Returns the highest index that was applied to the state machine, or 0.
      *
      * <p>The entries up to this index that the log holds must be those that were applied. If the state machine
-     * survives a crash but the log may lose its end, return the highest index applied since the crash.
+     * survives a crash but the log may lose its tail, return the highest index applied since the crash.
      */
     long lastApplied();
 
@@ -39,8 +39,8 @@ public interface RaftView extends NodeView {
     RaftLog log();
 
     /**
-     * Returns an object that identifies the server's volatile state, such as the actor. A restart by supervision
-     * creates another one, just as a crash and a recovery do.
+     * Returns an object that identifies the server's volatile state, such as the actor. A supervisor restart creates a
+     * new object, just as crash recovery does.
      */
     Object incarnation();
 
@@ -52,15 +52,17 @@ public interface RaftView extends NodeView {
         return null;
     }
 
-    /** Returns true if the configuration is in transition, so that majorities of two memberships decide (§6). */
+    /**
+     * Returns true if the configuration is in transition, so that decisions need a majority of both memberships (§6).
+     */
     default boolean inTransition() {
         return false;
     }
 
     /**
      * Returns the contents of the state machine after {@link #lastApplied()}, or a hash of them, compared by {@code
-     * equals}. Returns null if they are not shown, for example because the state machine survives a crash and holds
-     * more than {@link #lastApplied()} says.
+     * equals}. Returns null if they are not exposed, for example because the state machine survives a crash and holds
+     * more than {@link #lastApplied()} indicates.
      */
     default Object stateMachine() {
         return null;

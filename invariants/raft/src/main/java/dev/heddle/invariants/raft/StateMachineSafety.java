@@ -19,9 +19,9 @@ import java.util.Map;
  * (§5.4.3), and a server's log up to its commit index equals its leader's, because a follower advances its commit
  * index only up to the last entry it has from the leader (Figure 2). So two servers commit different entries at an
  * index only if the algorithm is broken. Of the compacted entries, only the last is compared, by its term, if the log
- * tells it. Entries that a commit index covers before the log has them are not compared.
+ * provides that term. Entries that a commit index covers before the log has them are not compared.
  *
- * <p>If views show the contents of the state machine ({@link RaftView#stateMachine()}), servers that have applied
+ * <p>If views expose the contents of the state machine ({@link RaftView#stateMachine()}), servers that have applied
  * entries up to the same index must have the same contents, because a state machine is deterministic (§2). This
  * detects snapshots with wrong contents.
  */

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
-/** The requests of one connection to an HTTP service, which are handled one after the other. */
+/** The requests on one connection to an HTTP service, which are handled sequentially. */
 final class HttpExchanges {
     private final HttpParser parser = new HttpParser(false);
     private final Connection connection;
@@ -49,7 +49,7 @@ final class HttpExchanges {
         }
     }
 
-    /** @param hit null unless the request is impaired */
+    /** @param hit null unless a fault affects the request */
     private void handle(HttpMessage request, Hit hit) {
         Impairment impairment = hit == null ? null : hit.impairment();
         if (impairment == Impairment.CLOSE_ON_REUSE) {

@@ -19,14 +19,14 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * An HTTP server on a node of its own. The application calls it with its real client.
+ * An HTTP server on a dedicated node. The application calls it with its real client.
  *
  * <p>Each request and each response is an event. {@link Fault#SLOW_SERVICE} delays such an event. {@link Fault#SERVICE}
- * resets the connection instead, either before the service has seen the request or after it has carried it out.
- * {@link Fault#HTTP_ERROR} answers 429 or 503 instead.
+ * resets the connection instead, either before the service has seen the request or after it has processed it.
+ * {@link Fault#HTTP_ERROR} responds with 429 or 503 instead.
  *
  * <p>An {@code https} URL is served with a certificate that all processes of the scenario trust. The factories throw an
- * {@link IllegalArgumentException} unless the URL is like {@code http://payments:8080}.
+ * {@link IllegalArgumentException} unless the URL has the form {@code http://payments:8080}.
  *
  * @param <S> the handler, which holds the state of the service
  */
@@ -49,7 +49,7 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
         }
     }
 
-    /** Returns a service without state: {@code of("http://rates", request -> new HttpReply(200, "1.08"))}. */
+    /** Returns a stateless service: {@code of("http://rates", request -> new HttpReply(200, "1.08"))}. */
     public static HttpService<?> of(String url, Function<ServiceRequest, HttpReply> handler) {
         return stateful(url, () -> handler);
     }

@@ -17,13 +17,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An embedded H2 that all nodes share, for an application that uses H2. H2 must be on the scenario's classpath.
+ * An embedded H2 database that all nodes share, for an application that uses H2. H2 must be on the scenario's
+ * classpath.
  *
  * <p>The application connects to {@link #url} with its usual pool. Each statement, each commit and each result is an
- * event. The fault {@code slow-service} delays such an event, and the fault {@code service} breaks the connection
- * instead. A crash rolls back the open transactions of its node.
+ * event. The {@code slow-service} fault delays such an event, and the {@code service} fault breaks the connection
+ * instead. A crash rolls back the node's open transactions.
  *
- * <p>Heddle usually replaces the persistence plugins of a process, but runs the real plugin if its settings have this
+ * <p>Heddle usually replaces a process's persistence plugins, but runs the real plugin if its settings contain this
  * URL.
  */
 public final class H2Database implements Service.Embedded<Map<String, List<List<Object>>>> {
@@ -39,12 +40,12 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
     }
 
     /**
-     * Returns a database that is new in each execution. It accepts any user and password.
+     * Returns a database that is recreated for each execution. It accepts any user and password.
      *
      * @param url the application's URL, which begins with {@code jdbc:h2:mem:}
      * @param schema the statements that create the tables, separated by semicolons; may be empty. {@code RUNSCRIPT FROM
-     *     'classpath:schema.sql'} stands for the statements of a file.
-     * @throws IllegalArgumentException if the URL begins otherwise
+     *     'classpath:schema.sql'} runs the statements in a file.
+     * @throws IllegalArgumentException if the URL has a different prefix
      */
     public static H2Database at(String url, String schema) {
         if (!url.startsWith(H2Server.PREFIX)) {
@@ -77,7 +78,7 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
         }
     }
 
-    /** Returns the committed rows of each table, by its name in lower case. */
+    /** Returns the committed rows of each table, keyed by lowercase table name. */
     @Override
     public Map<String, List<List<Object>>> state() {
         Map<String, List<List<Object>>> tables = new TreeMap<>();
@@ -87,7 +88,7 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
         return tables;
     }
 
-    /** Returns the names of the tables. That query is slow, so it runs only if the schema has changed. */
+    /** Returns the table names. The query is slow, so it runs only if the schema has changed. */
     private List<List<Object>> tableNames() {
         Object version = connection;
         try {
@@ -107,7 +108,7 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
     /**
      * Returns the committed rows that a query selects, for a property. Takes no simulated time.
      *
-     * @param query SQL in the syntax of H2; the search ends if it fails
+     * @param query SQL in H2 syntax; the search ends if it fails
      * @return one list of column values for each row
      */
     public List<List<Object>> rows(String query) {

@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Real Kafka brokers in KRaft mode, as {@linkplain Scenario#server servers} of a scenario of processes.
+ * Real Kafka brokers in KRaft mode, as {@linkplain Scenario#server servers} in a process-based scenario.
  *
  * <pre>{@code
  * var kafka = Kafka.at("kafka:9092").topic("orders", 2);
@@ -46,12 +46,12 @@ import java.util.stream.Stream;
  *         .check(billing.atLeastOnce(Duration.ofMinutes(2)), billing.atMostOnce());
  * }</pre>
  *
- * <p>The methods that set something return this object, and must be called before {@code uses}. The methods that read
- * something are for properties, and take no simulated time.
+ * <p>Configuration methods return this object, and must be called before {@code uses}. Query methods are for
+ * properties, and take no simulated time.
  */
 @Experimental
 public final class Kafka implements Service<Map<String, List<String>>> {
-    /** The release of the brokers. It serves clients from version 2.1 on. */
+    /** The broker version. It supports client versions 2.1 and later. */
     public static final String VERSION = "4.1.1";
 
     private static final String MAIN = "kafka.Kafka";
@@ -95,7 +95,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     /**
      * Sets the number of brokers. Topics get up to three replicas, of which a majority must be in sync.
      *
-     * @throws IllegalArgumentException if it is less than the number of addresses
+     * @throws IllegalArgumentException if the number is less than the number of addresses
      */
     public Kafka brokers(int number) {
         requireAtLeast(configured.size(), number, "brokers");
@@ -112,7 +112,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
         return set(() -> topics.put(name, partitions));
     }
 
-    /** Sets an entry of each broker's {@code server.properties}, such as {@code min.insync.replicas}. */
+    /** Sets an entry in each broker's {@code server.properties}, such as {@code min.insync.replicas}. */
     public Kafka setting(String key, String value) {
         return set(() -> overrides.put(key, value));
     }
@@ -126,9 +126,9 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     }
 
     /**
-     * Takes the brokers from jars, so that Maven is not needed.
+     * Loads the brokers from jars, so that Maven is not needed.
      *
-     * @param classPath the jars of Kafka {@value #VERSION}, such as {@code kafka/libs/*}
+     * @param classPath the Kafka {@value #VERSION} jars, such as {@code kafka/libs/*}
      */
     public Kafka inJars(String classPath) {
         return set(() -> release = () -> Program.inJars(MAIN, classPath));
@@ -214,7 +214,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
                         .map(InetSocketAddress::getHostString).distinct().toList();
     }
 
-    /** Returns brokers that have not started yet, on the classpath of a program. */
+    /** Returns brokers that have not started yet, on a program's classpath. */
     static KafkaBrokers load(Program program, KafkaBrokers.Layout layout) {
         ClassLoader scenario = SimulatedProcess.current().jvm().loader();
         List<Path> classPath = ProgramPaths.of(program);
@@ -257,7 +257,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     }
 
     /**
-     * Returns the records of a topic that a broker has acknowledged to a producer, the oldest first. Those of a
+     * Returns the records of a topic that a broker has acknowledged to a producer, oldest first. Records in a
      * transaction count once its commit is acknowledged.
      */
     public List<KafkaRecord> acknowledged(String topic) {
@@ -276,10 +276,10 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     }
 
     /**
-     * Returns the ready-made properties of the consumers of a topic.
+     * Returns the ready-made properties for a topic's consumers.
      *
-     * @param processed returns the values that the application has processed, in that order and with repetitions. It
-     *     must read something that survives crashes: a fake, a database, or another topic.
+     * @param processed returns the values that the application has processed, in processing order and including
+     *     duplicates. It must read something that survives crashes: a fake, a database, or another topic.
      */
     public Processing processing(String topic, Function<States, ? extends Collection<?>> processed) {
         return new Processing(this, topic,
@@ -289,10 +289,10 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     }
 
     /**
-     * Returns {@code TOPIC-all-published}: after all faults have ended, the topic has each of some values.
+     * Returns {@code TOPIC-all-published}: after all faults have ended, the topic contains every expected value.
      *
      * @param within the simulated time that the application needs to recover and to publish
-     * @param expected returns the values that must be published, such as the orders that clients were told of
+     * @param expected returns the values that must be published, such as the orders confirmed to clients
      */
     public Property published(String topic, Duration within, Function<States, ? extends Collection<String>> expected) {
         return RecordCheck.eventually(topic + "-all-published", within, states -> !expected.apply(states).isEmpty(),
@@ -304,7 +304,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     }
 
     /**
-     * Returns {@code TOPIC-records-survive}: after all faults have ended, the topic has each acknowledged record.
+     * Returns {@code TOPIC-records-survive}: after all faults have ended, the topic contains every acknowledged record.
      *
      * @param within the simulated time that the brokers need to recover
      */

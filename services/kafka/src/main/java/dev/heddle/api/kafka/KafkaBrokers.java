@@ -18,29 +18,29 @@ public interface KafkaBrokers {
      *
      * @param addresses the unresolved address of each broker, whose host is the name of its node
      * @param topics the number of partitions, by topic
-     * @param overrides entries of {@code server.properties}
+     * @param overrides {@code server.properties} entries
      * @param tlsHosts the names in the brokers' certificate; empty if clients connect without TLS
      */
     @Experimental
     record Layout(List<InetSocketAddress> addresses, Map<String, Integer> topics, Map<String, String> overrides,
             List<String> tlsHosts) {}
 
-    /** Runs the broker with an index in the calling process, until that broker has shut down. */
+    /** Runs the broker with the given index in the calling process, until that broker has shut down. */
     void run(int broker) throws Exception;
 
-    /** Starts the broker with an index in the calling process, and waits until it serves clients. */
+    /** Starts the broker with the given index in the calling process, and waits until it serves clients. */
     void start(int broker) throws Exception;
 
-    /** Returns true if a broker runs, and the topics have been created. */
+    /** Returns true if a broker is running and the topics have been created. */
     boolean isReady(int broker);
 
-    /** Produces a record from a broker's process, and passes on the stored record or an exception. */
+    /** Produces a record from a broker's process, and passes the stored record or an exception to the callback. */
     void produce(int broker, Produce.WithHeaders command, Consumer<Object> answer);
 
     /** Returns the names of the application's topics. */
     SortedSet<String> topics();
 
-    /** Returns the name of the leader of each partition of a topic, or {@code none}. */
+    /** Returns the leader's name for each partition of a topic, or {@code none}. */
     List<String> leaders(String topic);
 
     /**

@@ -12,13 +12,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A single broker in KRaft mode, in place of the images of Apache and Confluent. */
+/** A single broker in KRaft mode, in place of the Apache and Confluent images. */
 final class KafkaImage implements ContainerImage {
     private static final String PREFIX = "KAFKA_";
     private static final int CLIENT_PORT = 9092;
     private static final int ZOOKEEPER_PORT = 2181;
 
-    /** The settings that tie a broker to the network and the files of its container. Heddle has its own. */
+    /** The settings that tie a broker to its container's network and files. Heddle supplies its own values. */
     private static final String WIRING = "(advertised.)?listeners|listener.security.protocol.map|(broker|node).id"
             + "|inter.broker.listener.name|process.roles|controller.(listener|quorum).*|zookeeper.*|log.dirs?";
 
@@ -45,7 +45,10 @@ final class KafkaImage implements ContainerImage {
         });
     }
 
-    /** Returns the settings in the environment, in which one, two and three underscores stand for ".", "_" and "-". */
+    /**
+     * Returns the settings from the environment variables, where one, two and three underscores stand for ".", "_" and
+     * "-".
+     */
     private static Map<String, String> settings(SimulatedContainer container) {
         Map<String, String> settings = new TreeMap<>();
         container.spec().environment().forEach((name, value) -> {
@@ -78,7 +81,7 @@ final class KafkaImage implements ContainerImage {
 
     private static Program program() {
         try {
-            // The first use downloads Kafka, which must not count as a test that hangs.
+            // The first use downloads Kafka, which must not count as a hanging test.
             return SimulatedJvm.outside(() -> Watchdog.excusing(() -> Kafka.withOwnJar(Kafka.fromMaven())));
         } catch (IllegalArgumentException e) {
             throw Carrier.refusal("started a container of Kafka, whose jars are missing", e.getMessage());

@@ -9,8 +9,8 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /**
- * A record of a topic. Its key and its value are texts in UTF-8, or null. Bytes that are not printable text appear as
- * {@code <binary>} and their hexadecimal digits.
+ * A record in a topic. Its key and value are UTF-8 strings, or null. Bytes that are not printable text appear as
+ * {@code <binary>} followed by their hexadecimal digits.
  *
  * @param headers the last value of each header, in the same form
  */
@@ -19,7 +19,7 @@ public record KafkaRecord(String topic, int partition, long offset, String key, 
         Map<String, String> headers) {
     private static final String BINARY = "<binary>";
 
-    /** Returns the text of a key or value, or null for null. */
+    /** Returns the text of a key or value, or null if the argument is null. */
     public static String text(byte[] bytes) {
         if (bytes == null) {
             return null;
@@ -30,7 +30,9 @@ public record KafkaRecord(String topic, int partition, long offset, String key, 
         return printable && !text.startsWith(BINARY) ? text : BINARY + HexFormat.of().formatHex(bytes);
     }
 
-    /** Returns the bytes of a key or value, for the application's deserializer; null for null. */
+    /**
+     * Returns the bytes of a key or value, for the application's deserializer. Returns null if the argument is null.
+     */
     public static byte[] bytes(String text) {
         if (text == null) {
             return null;
@@ -40,7 +42,7 @@ public record KafkaRecord(String topic, int partition, long offset, String key, 
                 : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns the value and the place, as in {@code "paid" (orders-0, offset 7)}. */
+    /** Returns the value and its location, as in {@code "paid" (orders-0, offset 7)}. */
     @Override
     public String toString() {
         return clause().words();

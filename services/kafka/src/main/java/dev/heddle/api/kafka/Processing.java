@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The ready-made properties of the consumers of a topic. Created by {@link Kafka#processing}. */
+/** The ready-made properties for a topic's consumers. Created by {@link Kafka#processing}. */
 @Experimental
 public final class Processing {
     private final Kafka kafka;
@@ -76,7 +76,7 @@ public final class Processing {
         }
     }
 
-    /** Returns {@code TOPIC-processed-once}: nothing is processed more often than the topic has it. */
+    /** Returns {@code TOPIC-processed-once}: nothing is processed more often than it occurs in the topic. */
     public Property atMostOnce() {
         return RecordCheck.always(topic + "-processed-once", processed, this::matchesRecord, done -> {
             Map<Object, List<KafkaRecord>> records = recordsByIdentity();
@@ -94,8 +94,8 @@ public final class Processing {
     }
 
     /**
-     * Returns {@code TOPIC-key-order}: records with the same key are first processed in the order of their offsets.
-     * Ignores repetitions, records without a key, and values that occur with several keys or in several partitions.
+     * Returns {@code TOPIC-key-order}: records with the same key are first processed in offset order.
+     * Ignores duplicates, records without a key, and values that occur with several keys or in several partitions.
      */
     public Property inKeyOrder() {
         return RecordCheck.always(topic + "-key-order", processed, this::matchesRecord, done -> {

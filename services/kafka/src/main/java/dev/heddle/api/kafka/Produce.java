@@ -8,7 +8,7 @@ import java.util.TreeMap;
  * A client's command to produce a record, with {@code acks=all}. Send it to {@link Kafka#servers}. The reply is the
  * stored {@link KafkaRecord}, or an error.
  *
- * @param key the key, which is a {@linkplain KafkaRecord#text text or bytes} like the value; null for none
+ * @param key the key, which is {@linkplain KafkaRecord#text text or bytes} like the value; null for none
  */
 @Experimental
 public record Produce(String topic, String key, String value) {
@@ -17,7 +17,7 @@ public record Produce(String topic, String key, String value) {
         return new Produce(topic, KafkaRecord.text(key), KafkaRecord.text(value));
     }
 
-    /** Returns a new command with a header, whose value is a {@linkplain KafkaRecord#text text or bytes}. */
+    /** Returns a new command with a header, whose value is {@linkplain KafkaRecord#text text or bytes}. */
     public WithHeaders withHeader(String name, String text) {
         return new WithHeaders(this, Map.of()).withHeader(name, text);
     }

@@ -19,12 +19,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The factory of properties that search for a wrong record. A property that has seen no record counts as not checked.
+ * A factory for properties that look for an offending record. A property that has seen no record counts as not checked.
  */
 final class RecordCheck {
     private RecordCheck() {}
 
-    /** An invariant that names the usual reason for not having been checked. */
+    /** An invariant that reports the usual reason why it was not checked. */
     private record OfRecords(Invariant checks) implements Invariant {
         @Override
         public String id() {
@@ -45,7 +45,7 @@ final class RecordCheck {
     /**
      * Returns a property that must hold some time after all faults have ended.
      *
-     * @param wrong returns the text of the violation, if the property does not hold yet
+     * @param wrong returns the violation message if the property does not hold yet
      */
     static Property eventually(
             String id, Duration within, Predicate<States> hasRecords, Function<States, Optional<Clause>> wrong) {
@@ -58,7 +58,7 @@ final class RecordCheck {
     /**
      * Returns a property that must hold after each step.
      *
-     * @param wrong returns the text of a violation; it is called only if the processed values have changed
+     * @param wrong returns the violation message; it is called only if the processed values have changed
      */
     static Property always(String id, Function<States, ? extends Collection<?>> processed,
             Predicate<List<?>> hasRecords, Function<List<?>, Optional<Clause>> wrong) {

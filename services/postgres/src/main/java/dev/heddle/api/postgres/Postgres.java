@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A real PostgreSQL server on a node of its own. Needs processes, and PostgreSQL 15 or newer on this machine.
+ * A real PostgreSQL server on its own node. Requires a process-based scenario, and PostgreSQL 15 or newer on this
+ * machine.
  *
  * <pre>{@code
  * var database = Postgres.at("jdbc:postgresql://db:5432/shop").user("shop", "secret").script("schema.sql");
@@ -25,8 +26,8 @@ import java.util.TreeMap;
  *         .always("in-stock", s -> database.rows("SELECT * FROM stock WHERE count < 0").isEmpty());
  * }</pre>
  *
- * <p>Each execution begins with the data that the scripts have left. The methods that set something return this object.
- * The methods that read something are for properties: they see committed rows, take no simulated time, and have no effect
+ * <p>Each execution starts with the data that the scripts created. Configuration methods return this object.
+ * Query methods are for properties: they see committed rows, take no simulated time, and have no effect
  * on the server. A property is not checked while the server is down, or while a table that it reads is missing or
  * locked against readers.
  */
@@ -51,7 +52,7 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
      *
      * @param url the application's URL, which begins with {@code jdbc:postgresql:}, {@code r2dbc:postgresql:} or {@code
      *     postgresql:}. The host may be {@code localhost}.
-     * @throws IllegalArgumentException if the URL has another form, or several hosts
+     * @throws IllegalArgumentException if the URL has an unsupported format or multiple hosts
      */
     public static Postgres at(String url) {
         return new Postgres(PostgresUrl.parse(url));
@@ -70,19 +71,19 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
     }
 
     /**
-     * Adds the statements of a file in UTF-8, such as the output of {@code pg_dump}; see {@link #sql}.
+     * Adds the statements from a UTF-8 file, such as the output of {@code pg_dump}; see {@link #sql}.
      *
      * @param name a resource on the classpath, or else a file
-     * @throws IllegalArgumentException if there is neither
+     * @throws IllegalArgumentException if neither exists
      */
     public Postgres script(String name) {
         return sql(DatabaseSetup.readScript(name, Thread.currentThread().getContextClassLoader()));
     }
 
     /**
-     * Sets an entry of {@code postgresql.conf}: {@code setting("idle_in_transaction_session_timeout", "10s")}.
+     * Sets an entry in {@code postgresql.conf}: {@code setting("idle_in_transaction_session_timeout", "10s")}.
      *
-     * @throws IllegalArgumentException if Heddle needs another value, as for {@code listen_addresses}
+     * @throws IllegalArgumentException if Heddle requires a different value, as for {@code listen_addresses}
      */
     public Postgres setting(String name, String value) {
         if (DatabaseSetup.isFixed(name)) {
@@ -106,7 +107,10 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
         server = new PostgresServer(setup);
     }
 
-    /** Returns the {@link #rows} of each table, by its name. The name includes the schema, unless that is public. */
+    /**
+     * Returns the {@link #rows} of each table, by table name. The name includes the schema, unless it is the public
+     * schema.
+     */
     @Override
     public Map<String, List<List<Object>>> state() {
         Map<String, List<List<Object>>> tables = new TreeMap<>();
@@ -118,8 +122,8 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
     }
 
     /**
-     * Returns the rows that a query selects, each as a list of its columns. A query that is invalid or writes ends the
-     * search.
+     * Returns the rows that a query selects, each as a list of its columns. An invalid query, or one that writes, ends
+     * the search.
      *
      * <p>A value is null, a {@code Boolean}, an {@code Integer} (also for {@code smallint}), a {@code Long}, a {@code
      * Float}, a {@code Double}, a {@code BigDecimal}, a {@code UUID}, a {@code LocalDate}, a {@code LocalTime}, a
@@ -130,7 +134,7 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
         return rowsIn(setup.database(), query);
     }
 
-    /** Returns the {@link #rows} of a query in another database of this server, which a script has created. */
+    /** Returns the {@link #rows} of a query in another database that a script created on this server. */
     public List<List<Object>> rowsIn(String database, String query) {
         return ReadStates.queried(Clause.of("the result of %s", query), running().reader().rows(database, query));
     }

@@ -1,2 +1,2 @@
-/** A real PostgreSQL as a service of a scenario. */
+/** A real PostgreSQL server as a scenario service. */
 package dev.heddle.api.postgres;

@@ -27,7 +27,7 @@ import java.util.zip.ZipFile;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The command-line settings that all processes of a search must share. */
+/** The command-line settings that all processes in a search must share. */
 public final class CommandSettings {
     /** The options that may differ between processes. */
     private static final Set<String> OWN = options(setting -> setting.topic() == Setting.Topic.PROCESS,
@@ -35,8 +35,8 @@ public final class CommandSettings {
             "--help", "--version");
 
     /**
-     * The options that {@code merge} takes from a result file, which may come from a stranger. None of them names a
-     * file. The options that do are given to {@code merge} on its own command line.
+     * The options that {@code merge} takes from a result file, which may come from an untrusted source. None of them
+     * names a file. The options that do are given to {@code merge} on its own command line.
      */
     private static final Set<String> RECORDED = options(
             setting -> Settings.ofFuzz().contains(setting) && !OWN.contains(setting.option())
@@ -68,7 +68,7 @@ public final class CommandSettings {
         return path.getFileName().toString();
     }
 
-    /** Returns the value of an option. The type {@link File} marks an input, whose contents must be equal too. */
+    /** Returns the value of an option. The type {@link File} marks an input, whose contents must also match. */
     private static String value(OptionSpec option) {
         return option.getValue() instanceof File file
                 ? file.getName() + " with the checksum " + checksum(file.toPath())

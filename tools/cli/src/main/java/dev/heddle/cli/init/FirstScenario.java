@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A scenario for the main method of a project, and the commands that run it.
+ * A scenario for a project's main method, and the commands that run it.
  *
- * <p>The scenario lies outside of the build's source directories, so the build needs no dependency on Heddle. It guesses no
- * commands and no properties, because a wrong guess would be a false alarm.
+ * <p>The scenario is stored outside the build's source directories, so the build needs no dependency on Heddle. It does
+ * not guess commands or properties, because a wrong guess would cause a false alarm.
  *
- * @param files the texts of the files to write, by their paths in the project
- * @param commands lines for a shell in the directory of the project
+ * @param files the contents of the files to write, by their paths in the project
+ * @param commands shell commands to run in the project directory
  */
 public record FirstScenario(Map<Path, String> files, List<String> commands) {
     private static final String TEMPLATE = """
@@ -52,8 +52,8 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
     /**
      * Reads a project, and writes nothing.
      *
-     * @param wanted the name of the main class or an end of that name, or null for the project's only main class
-     * @throws UsageException if the directory has no build file, or not exactly one such class
+     * @param wanted the name of the main class or a suffix of that name, or null for the project's only main class
+     * @throws UsageException if the directory has no build file, or does not contain exactly one such class
      */
     public static FirstScenario of(Path project, String wanted) throws IOException {
         ProjectBuild build = ProjectBuild.in(project);
@@ -94,7 +94,7 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
         return classes.stream().map(MainClass::name).collect(Collectors.joining(", "));
     }
 
-    /** Returns the classpath against which scenarios are compiled. The jars of the API lie beside heddle.jar. */
+    /** Returns the classpath against which scenarios are compiled. The API jars are next to heddle.jar. */
     private static String api() {
         return Launch.classPath().stream()
                 .map(entry -> entry.endsWith("heddle.jar") ? entry.resolveSibling("*") : entry)

@@ -36,7 +36,7 @@ record MainClass(Path module, String packageName, String simpleName) {
         return packageName.isEmpty() ? simpleName : packageName + "." + simpleName;
     }
 
-    /** Returns the main classes of a module and of the modules below it, in the order of their paths. */
+    /** Returns the main classes in a module and its submodules, sorted by path. */
     static List<MainClass> find(Path project, Path module) throws IOException {
         List<MainClass> found = new ArrayList<>();
         Path sources = project.resolve(module).resolve("src/main");
@@ -63,7 +63,7 @@ record MainClass(Path module, String packageName, String simpleName) {
                 && !NOT_A_MODULE.matcher(path.getFileName().toString()).matches();
     }
 
-    /** Returns the main classes of a file of Java or Scala. */
+    /** Returns the main classes in a Java or Scala source file. */
     static List<MainClass> parse(Path module, String source) {
         List<String> packages = new ArrayList<>();
         List<String> names = new ArrayList<>();

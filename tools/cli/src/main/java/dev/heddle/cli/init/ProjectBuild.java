@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The build of a user's project, which is asked for the classpath of the application. That includes the dependencies
- * of tests, because a scenario may need some, such as H2.
+ * A user's project build, which is queried for the application's classpath. The classpath includes test dependencies,
+ * because a scenario may need some, such as H2.
  */
 record ProjectBuild(Path project, BuildTool tool) {
     private static final Path GRADLE_FILE = Path.of("src/heddle/class-path.gradle");
@@ -40,7 +40,7 @@ record ProjectBuild(Path project, BuildTool tool) {
         return new ProjectBuild(project, tool);
     }
 
-    /** Returns the texts of the files that the commands need, by their paths in the project. */
+    /** Returns the contents of the files that the commands need, by their paths in the project. */
     Map<Path, String> files() {
         return tool == BuildTool.GRADLE ? Map.of(GRADLE_FILE, GRADLE_SCRIPT) : Map.of();
     }
@@ -56,12 +56,12 @@ record ProjectBuild(Path project, BuildTool tool) {
                             + " dependency:build-classpath -Dmdep.outputFile=target/class-path",
                     "APP=" + target + "/classes:$(cat " + target + "/class-path)");
         } else if (tool == BuildTool.GRADLE) {
-            // Gradle resolves the script's path from the directory of the module.
+            // Gradle resolves the script's path against the module directory.
             return List.of("APP=$(" + program("gradlew", "gradle") + " -q" + (root ? "" : " -p " + directory) + " -I "
                     + module.relativize(GRADLE_FILE) + " printClassPath | tail -n 1)");
         }
         String scope = root ? "" : sbtProject(module) + "/";
-        // The first command shows errors of the compiler, which sbt prints to standard output.
+        // The first command shows compiler errors, which sbt prints to standard output.
         return List.of("sbt " + quoted(scope + "compile"),
                 "APP=$(sbt -batch -no-colors " + quoted("export " + scope + "Test/dependencyClasspath")
                         + " | tail -n 1)");

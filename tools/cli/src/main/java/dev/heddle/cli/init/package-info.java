@@ -1,2 +1,2 @@
-/** The first scenario of a project, which {@code heddle init} derives from the project's sources. */
+/** A project's first scenario, which {@code heddle init} derives from the project's sources. */
 package dev.heddle.cli.init;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/** The option that says where a scenario and its libraries are. */
+/** The option that specifies where a scenario and its libraries are. */
 public final class ClassPathOption {
     private static final int SHORT_LENGTH = 80;
 
@@ -50,12 +50,12 @@ public final class ClassPathOption {
         return TargetClassPath.hasPekko(paths());
     }
 
-    /** Like {@link #arguments}, but a long option is written to a file of arguments, which the result names. */
+    /** Like {@link #arguments}, but a long option is written to an argument file, which the result refers to. */
     public List<String> shortArguments(Path directory) {
         if (String.join(" ", given).length() <= SHORT_LENGTH) {
             return arguments();
         }
-        // Another run in the same directory may have another classpath.
+        // Another run in the same directory may have a different classpath.
         Path file = directory.resolve("classpath-" + Integer.toHexString(given.hashCode()));
         try {
             Files.createDirectories(directory);

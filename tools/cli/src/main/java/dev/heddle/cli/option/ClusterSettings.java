@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The settings of a cluster in the application's configuration.
+ * The cluster settings in the application's configuration.
  *
- * @param text the settings for the header of a schedule
- * @param notCovered the parts of the configuration that the text leaves out, in words
+ * @param text the settings for a schedule header
+ * @param notCovered descriptions of the configuration that the text omits
  */
 record ClusterSettings(String text, List<String> notCovered) {
     private static final Pattern OF_LIBRARY = Pattern.compile("(?:akka|pekko)\\.(.*)");
@@ -35,7 +35,7 @@ record ClusterSettings(String text, List<String> notCovered) {
     private static final Pattern UNSET_VARIABLE = Pattern.compile(UNSET + "<(.*?)>");
 
     /**
-     * Reads an {@code application.conf} of Akka or Pekko.
+     * Reads an Akka or Pekko {@code application.conf}.
      *
      * @param ofPekko true if Pekko is under test, false for Akka
      */
@@ -84,14 +84,14 @@ record ClusterSettings(String text, List<String> notCovered) {
                 .sorted();
     }
 
-    /** Describes the accepted settings that have a placeholder. */
+    /** Describes the accepted settings that contain a placeholder. */
     private static Stream<String> unset(Config config) {
         return accepted(config).flatMap(setting -> UNSET_VARIABLE.matcher(setting).results().map(
                 variable -> setting.split("=", 2)[0] + " uses " + variable.group(1) + ", which is not set"));
     }
 
     private static String text(Config config, File file) {
-        // The test cluster reaches no real server, so neither a search nor a replay needs the secrets.
+        // The test cluster never contacts a real server, so neither a search nor a replay needs the secrets.
         String settings = accepted(config).map(Secrets::mask).collect(Collectors.joining(","));
         if (settings.isEmpty()) {
             throw new UsageException("--config " + file + " has no settings of a cluster (akka.cluster or"

@@ -11,7 +11,7 @@ import java.net.URL;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** An includer of configuration files that records the missing ones, which HOCON skips silently. */
+/** A configuration includer that records missing files, which HOCON skips silently. */
 final class RecordingIncluder
         implements
             ConfigIncluder,
@@ -19,7 +19,7 @@ final class RecordingIncluder
             ConfigIncluderURL,
             ConfigIncluderClasspath {
     private final SortedSet<String> missing = new TreeSet<>();
-    /** The library's own includer, which it passes before the first include. */
+    /** The library's own includer, which it supplies before the first include. */
     private ConfigIncluder standard;
 
     SortedSet<String> missing() {

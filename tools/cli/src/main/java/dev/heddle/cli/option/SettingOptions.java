@@ -12,9 +12,9 @@ import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The options of a command that stand for rows of the table of settings. */
+/** The command options that correspond to rows in the settings table. */
 public record SettingOptions(List<Setting<?>> settings) {
-    /** Adds an option for each setting. The table parses the values, so picocli only collects their texts. */
+    /** Adds an option for each setting. The table parses the values, so picocli only collects the raw strings. */
     public void addTo(CommandSpec command) {
         for (Setting<?> setting : settings) {
             ValueType<?> type = setting.type();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options for a target that only the command line has, because a build has a classpath and no bundled targets. */
+/** The target options that exist only on the command line, because a build has a classpath and no bundled targets. */
 public final class TargetOptions {
     private static final String CONFIG = "--config";
 
@@ -32,7 +32,7 @@ public final class TargetOptions {
 
     private List<String> notCovered = List.of();
 
-    /** Returns the parts of {@code --config} that the {@link #header} leaves out, in words. */
+    /** Describes the parts of {@code --config} that the {@link #header} omits. */
     public List<String> notCovered() {
         return notCovered;
     }

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes the first event of a schedule that could not be followed. */
+/** Describes the first event of a schedule that could not be replayed. */
 record DivergenceReport(ScheduleFile file, Divergence divergence) {
     private static final int MAX_SHOWN = 12;
-    /** The maximum length of texts that are compared for similarity. */
+    /** The maximum length of strings that are compared for similarity. */
     private static final int MAX_COMPARED = 400;
 
     /** Returns a line with the event's number, file and line. */

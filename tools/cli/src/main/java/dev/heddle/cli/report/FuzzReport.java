@@ -92,7 +92,9 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return secondsBefore + result.search().nanosToFailure() / 1e9;
     }
 
-    /** Returns the seconds of the search, which goes on after the first failure with {@code --keep-going}. */
+    /**
+     * Returns the search duration in seconds. The search continues after the first failure with {@code --keep-going}.
+     */
     private double searchSeconds() {
         return result.options().keepGoing() && !result.finds().isEmpty() ? tally().nanos() / 1e9 : seconds();
     }
@@ -145,7 +147,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .toList();
     }
 
-    /** Returns a table of the causes of all failures, if the search went on after a failure. */
+    /** Returns a table of all failure signatures, if the search continued after a failure. */
     private List<String> causes() {
         SortedMap<String, Long> counts = tally().extent().causes();
         if (!result.options().keepGoing() && !result.finds().isEmpty()) {
@@ -167,14 +169,16 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return lines;
     }
 
-    /** Returns a note that a cause is accepted, or has a saved failure. Otherwise returns an empty string. */
+    /**
+     * Returns a note that a failure signature is accepted or has a saved failure. Otherwise returns an empty string.
+     */
     private String fate(String cause) {
         return result.plan().accepts(cause) ? "  (accepted)" : result.finds().stream()
                 .filter(find -> find.find().cause().equals(cause) && find.shortest() != null)
                 .map(find -> "  (" + find.shortest().getFileName() + ")").findFirst().orElse("");
     }
 
-    /** Returns the mistakes in the scenario or the settings. An interrupted search may have checked nothing yet. */
+    /** Returns the errors in the scenario or the settings. An interrupted search may not have checked anything yet. */
     public List<String> errors() {
         return interrupted && result.finds().isEmpty()
                 ? List.of()
@@ -204,7 +208,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return lines;
     }
 
-    /** Describes a minimized find. Names its file unless it is the primary failure. */
+    /** Describes a minimized failure. Names its file unless it is the primary failure. */
     private List<String> minimizedLines(ScenarioFailure find) {
         List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines());
         if (find != result.primary().orElse(null)) {

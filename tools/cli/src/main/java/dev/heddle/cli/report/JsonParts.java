@@ -12,17 +12,17 @@ import java.util.List;
 public final class JsonParts {
     private JsonParts() {}
 
-    /** Returns the members with which every result begins. */
+    /** Returns the members that every result starts with. */
     public static Json result(int exit, String message) {
         return result(ExitCode.outcome(exit), exit, message);
     }
 
-    /** Begins a result whose outcome does not follow from its exit code. */
+    /** Creates a result whose outcome does not follow from its exit code. */
     public static Json result(String outcome, int exit, String message) {
         return new Json().put("outcome", outcome).put("exit", exit).put("message", message);
     }
 
-    /** Returns the member {@code violation}, or null if the argument is null. */
+    /** Returns the {@code violation} member, or null if the argument is null. */
     public static Json violation(Violation violation) {
         return violation == null
                 ? null
@@ -34,12 +34,14 @@ public final class JsonParts {
                         .put("advice", violation.advice().isEmpty() ? null : violation.advice());
     }
 
-    /** Returns the member {@code rejected}, or null if the argument is null. */
+    /** Returns the {@code rejected} member, or null if the argument is null. */
     public static Json rejected(UncontrolledBehavior behavior) {
         return behavior == null ? null : rejected(behavior.what(), behavior.remedy(), behavior.stack());
     }
 
-    /** Returns the member {@code rejected} about a verifying replay, or null if the replay was not rejected. */
+    /**
+     * Returns the {@code rejected} member for a verification replay, or null if the replay hit no unsupported behavior.
+     */
     static Json rejected(Verification replay) {
         String what = replay.rejection();
         return what == null ? null : rejected(what, null, replay.output().lines().skip(1).toList());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** The result of minimizing as JSON and as text. */
+/** The minimization result as JSON and as text. */
 public record MinimizeReport(MinimizedFind result) {
     /** Returns the error message, or null. */
     public String message() {
@@ -33,7 +33,7 @@ public record MinimizeReport(MinimizedFind result) {
                 : JsonParts.rejected(result.verification());
     }
 
-    /** Returns the JSON member {@code minimized}, or null if minimizing was refused. */
+    /** Returns the JSON member {@code minimized}, or null if minimization was refused. */
     public Json json() {
         Minimized minimized = result.minimized();
         if (minimized == null) {

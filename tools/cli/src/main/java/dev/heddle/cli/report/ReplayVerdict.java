@@ -62,12 +62,12 @@ public record ReplayVerdict(
                         "a violation other than the recorded one (" + expected + ") occurred, " + what);
     }
 
-    /** Returns the result of a replay that the caller has judged. */
+    /** Returns the result of a replay that the caller has evaluated. */
     public static ReplayVerdict of(ScheduleFile source, Replay.Result result, int exit, String message) {
         return new ReplayVerdict(source.name(), source, result, exit, message, Explanation.NONE);
     }
 
-    /** Returns the result for a target that did something uncontrolled before the replay began. */
+    /** Returns the result for a target that showed uncontrolled behavior before the replay started. */
     public static ReplayVerdict rejected(String file, UncontrolledBehavior uncontrolled) {
         return new ReplayVerdict(file, null, Replay.Result.rejected(new Outcome.Rejected(uncontrolled), 0),
                 ExitCode.REJECTED, uncontrolled.what(), Explanation.NONE);

@@ -2,7 +2,7 @@ package dev.heddle.cli.report;
 
 import dev.heddle.harness.schedule.Quantity;
 
-/** Shortens long texts. */
+/** Shortens long strings. */
 public final class Shortened {
     private static final int MAX = 200;
     private static final int KEPT = 160;

@@ -20,20 +20,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds targets by name: the bundled ones, and scenario classes of the user. */
+/** Finds targets by name: the bundled ones, and the user's scenario classes. */
 public final class Catalog {
     /** An empty cluster, which runs with the user's own configuration and libraries. */
     private static final String CLUSTER = "cluster";
     private static final String EMPTY_CLUSTER = "dev.heddle.api.%s.EmptyCluster";
 
     /**
-     * The classes of the bundled targets that have been used, by the name of their directory. All targets and workers of
+     * The classes of the bundled targets that have been used, by directory name. All targets and workers in
      * this process share these classes.
      */
     private static final Map<String, TargetClassPath> OPENED = new HashMap<>();
 
     private final Map<String, Supplier<TargetFactory>> bundled;
-    /** The class loaders of closed targets, by their classpaths. A replay of several schedules uses them again. */
+    /** The class loaders of closed targets, by classpath. They are reused when replaying several schedules. */
     private final Map<List<Path>, Queue<TargetClassPath>> spare = new ConcurrentHashMap<>();
 
     public Catalog(Map<String, Supplier<TargetFactory>> bundled) {

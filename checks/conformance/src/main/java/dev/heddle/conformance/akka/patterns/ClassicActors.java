@@ -32,7 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The patterns of classic actors on one node. */
+/** Classic actor patterns on one node. */
 final class ClassicActors {
     private static final Duration SHORT = Duration.ofMillis(20);
 
@@ -87,7 +87,7 @@ final class ClassicActors {
         return events.inOrder(2);
     }
 
-    /** Postpones all requests until it is opened. */
+    /** An actor that defers all requests until it is opened. */
     private static final class Gate extends AbstractActorWithStash {
         @Override
         public Receive createReceive() {
@@ -106,7 +106,7 @@ final class ClassicActors {
         return await(answer);
     }
 
-    /** Opens for a coin, and locks itself again after a while. */
+    /** A turnstile that opens for a coin and locks again after a while. */
     private static final class Turnstile extends AbstractFSM<String, Events> {
         Turnstile(Events events) {
             startWith("locked", events);

@@ -28,12 +28,12 @@ import java.util.Set;
 final class ClassicRouters {
     private ClassicRouters() {}
 
-    /** Returns an actor that answers with its own name. */
+    /** Returns an actor that replies with its own name. */
     private static Props routee() {
         return props((context, message) -> reply(context, context.getSelf().path().name()));
     }
 
-    /** Returns the number of routees that answer these messages. */
+    /** Returns the number of routees that reply to these messages. */
     private static int routeesUsed(ActorRef router, Object... messages) throws Exception {
         Set<Object> names = new HashSet<>();
         for (Object message : messages) {

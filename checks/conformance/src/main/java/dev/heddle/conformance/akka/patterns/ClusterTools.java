@@ -47,7 +47,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Membership and the tools of a cluster. Each node has its name as its role. */
+/** Cluster membership and cluster tools. Each node uses its name as its role. */
 final class ClusterTools {
     private static final Key<GCounter> VISITS = GCounterKey.create("visits");
 
@@ -62,7 +62,7 @@ final class ClusterTools {
         return events.sorted(2);
     }
 
-    /** Shuts the second node down when the first node has told it so. Returns true on the second node. */
+    /** Shuts the second node down at the first node's request. Returns true on the second node. */
     private static boolean leavesOnRequest(Host host) throws Exception {
         host.awaitCluster();
         if (host.number() == 2) {
@@ -149,7 +149,7 @@ final class ClusterTools {
         return answer(mediator, new DistributedPubSubMediator.Send("/user/greeter", "hello", false));
     }
 
-    /** Starts the manager of a singleton that answers with the name of its node. Returns a proxy. */
+    /** Starts the manager of a singleton that replies with the name of its node. Returns a proxy. */
     private static ActorRef singletonProxy(Host host) {
         host.system().actorOf(ClusterSingletonManager.props(props((context, message) -> reply(context, host.name())),
                 PoisonPill.getInstance(), ClusterSingletonManagerSettings.create(host.system())), "manager");
@@ -163,7 +163,10 @@ final class ClusterTools {
         return host.number() == 1 ? null : answer(proxy, "hello");
     }
 
-    /** A message can get lost while the singleton moves, so the second node asks until it is the one that answers. */
+    /**
+     * A message can get lost while the singleton moves, so the second node keeps asking until the reply comes from
+     * itself.
+     */
     @Allows(value = "n1 n2", nodes = 2)
     static Object singletonHandOver(Host host) throws Exception {
         ActorRef proxy = singletonProxy(host);

@@ -27,13 +27,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The patterns for failures of classic actors and of futures. */
+/** Failure-handling patterns for classic actors and futures. */
 final class FaultTolerance {
     private static final Duration SHORT = Duration.ofMillis(20);
 
     private FaultTolerance() {}
 
-    /** Returns an actor that answers with the number of its messages, and fails at the message "fail". */
+    /** Returns an actor that replies with its message count, and fails on the message "fail". */
     private static Props counter(Events starts) {
         return setup(context -> {
             starts.add("started");

@@ -15,7 +15,7 @@ import dev.heddle.conformance.akka.Host;
 import java.io.Serializable;
 import java.util.Set;
 
-/** The request of a typed actor that answers with the name of its node. */
+/** A request to a typed actor that replies with its node's name. */
 record Greet(ActorRef<String> replyTo) implements Serializable {
     static final ServiceKey<Greet> KEY = ServiceKey.create(Greet.class, "greeter");
 

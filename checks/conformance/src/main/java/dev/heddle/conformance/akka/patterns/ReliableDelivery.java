@@ -26,7 +26,7 @@ import java.util.function.BiConsumer;
 final class ReliableDelivery {
     private ReliableDelivery() {}
 
-    /** Returns a producer that answers the first three requests, with "a", "b" and "c". */
+    /** Returns a producer that responds to the first three requests with "a", "b" and "c". */
     private static <R> Behavior<R> producer(BiConsumer<R, String> send) {
         return Behaviors.setup(context -> {
             Iterator<String> items = List.of("a", "b", "c").iterator();

@@ -34,7 +34,7 @@ import dev.heddle.conformance.akka.Reactions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The patterns of actors that talk to another node. The second node serves, and the first node reports. */
+/** Patterns for actors that talk to another node. The second node serves, and the first node reports. */
 final class RemoteActors {
     private RemoteActors() {}
 
@@ -99,7 +99,7 @@ final class RemoteActors {
         return computer == null ? null : answer(computer, "compute");
     }
 
-    /** The third node answers the first, which has never sent it a message of the program. */
+    /** The third node replies to the first, which has never sent it an application message. */
     @Allows(value = "n3", nodes = 3)
     static Object forward(Host host) throws Exception {
         if (host.number() == 3) {
@@ -158,7 +158,7 @@ final class RemoteActors {
         return greeter == null ? null : await(Patterns.gracefulStop(greeter, PATIENCE));
     }
 
-    /** Answers with the address of its node. */
+    /** An actor that replies with the address of its node. */
     public static final class Locator extends AbstractActor {
         @Override
         public Receive createReceive() {
@@ -224,7 +224,7 @@ final class RemoteActors {
                 .runWith(Sink.seq(), host.system()));
     }
 
-    /** The acknowledgements go to a stage of the stream, which is no actor. */
+    /** The acknowledgements go to a stream stage, which is not an actor. */
     @Allows(value = "start 1 2 end", nodes = 2)
     static Object streamToActorWithBackpressure(Host host) throws Exception {
         Events events = new Events();

@@ -29,7 +29,7 @@ import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.util.Optional;
 
-/** The typed tools of a cluster. Each node has its name as its role. */
+/** The typed cluster tools. Each node uses its name as its role. */
 final class TypedClusterTools {
     private static final EntityTypeKey<Greet> GREETER = EntityTypeKey.create(Greet.class, "greeter");
     private static final Key<GCounter> VISITS = GCounterKey.create("visits");

@@ -26,13 +26,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** The patterns of typed actors on one node. */
+/** Typed actor patterns on one node. */
 final class TypedPatterns {
     private static final Duration SHORT = Duration.ofMillis(20);
 
     private TypedPatterns() {}
 
-    /** Returns an actor that adds each of its messages to the events, after it has done something at its start. */
+    /** Returns an actor that runs a startup action and then records each message as an event. */
     static <M> Behavior<M> recorder(Events events, Consumer<ActorContext<M>> start) {
         return Behaviors.setup(context -> {
             start.accept(context);
@@ -175,7 +175,7 @@ final class TypedPatterns {
         return Greet.ask(host, Greet.lookUp(host));
     }
 
-    /** A topic drops messages until it knows the subscriber, so the program publishes until one arrives. */
+    /** A topic drops messages until it learns of the subscriber, so the program publishes until one arrives. */
     @Allows("news")
     static Object topic(Host host) throws Exception {
         Events events = new Events();

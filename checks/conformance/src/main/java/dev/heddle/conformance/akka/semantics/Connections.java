@@ -27,7 +27,7 @@ final class Connections {
 
     private Connections() {}
 
-    /** The server answers after the client has closed its half of the connection. */
+    /** The server replies after the client has closed its half of the connection. */
     @Allows("3")
     static Object halfClose(Host host) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK);
@@ -76,7 +76,7 @@ final class Connections {
         }
     }
 
-    /** The data do not fit into the buffers of the connection, so both sides have to wait for each other. */
+    /** The data does not fit in the connection's buffers, so both sides have to wait for each other. */
     @Allows(value = "1000000", needsOwnSystem = true)
     static Object streamEcho(Host host) throws Exception {
         Tcp tcp = Tcp.get(host.system());

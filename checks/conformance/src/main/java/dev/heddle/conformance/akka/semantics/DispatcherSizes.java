@@ -30,7 +30,7 @@ import java.util.concurrent.TimeoutException;
 import scala.concurrent.Await;
 import scala.concurrent.duration.FiniteDuration;
 
-/** The threads of dispatchers: how many there are, and what happens if they all wait. */
+/** Dispatcher threads: how many there are, and what happens if they all block. */
 final class DispatcherSizes {
     private static final String POOL = """
             own { type = Dispatcher, executor = thread-pool-executor }
@@ -45,7 +45,9 @@ final class DispatcherSizes {
         return host.actor(props(handler).withDispatcher("own"));
     }
 
-    /** Blocks actors on a dispatcher, and asks one more actor there. Returns the reply or the failure. */
+    /**
+     * Blocks actors on a dispatcher, and asks another actor on the same dispatcher. Returns the reply or the failure.
+     */
     private static Object askBesideBlocked(Host host, String dispatcher, int blocked, Duration timeout)
             throws Exception {
         CountDownLatch busy = new CountDownLatch(blocked);
@@ -89,13 +91,13 @@ final class DispatcherSizes {
         return askBesideBlocked(host, "own", 3, PATIENCE);
     }
 
-    /** A fork-join pool does not add a thread for one that waits for a latch. */
+    /** A fork-join pool does not add a thread to compensate for one that is blocked on a latch. */
     @Allows(value = "AskTimeoutException", config = FORK_JOIN_OF_ONE)
     static Object forkJoinBlocked(Host host) throws Exception {
         return askBesideBlocked(host, "own", 1, Duration.ofMillis(100));
     }
 
-    /** Scala's {@code Await} tells a fork-join pool that it blocks, and the pool adds a thread. */
+    /** Scala's {@code Await} tells a fork-join pool that it is about to block, and the pool adds a thread. */
     @Allows(value = "answer", config = FORK_JOIN_OF_ONE)
     static Object forkJoinWithAwait(Host host) throws Exception {
         ActorRef echo = host.actor(echo().withDispatcher("own"));
@@ -151,7 +153,7 @@ final class DispatcherSizes {
         return events.inOrder(4);
     }
 
-    /** Fills the mailboxes of two actors while it occupies their only thread. */
+    /** Fills the mailboxes of two actors while occupying their only thread. */
     private static Object twoFullMailboxes(Host host) throws Exception {
         Events events = new Events();
         tell(onOwn(host, (context, message) -> {
@@ -198,7 +200,7 @@ final class DispatcherSizes {
         return handled;
     }
 
-    /** Sets a thread local in one message, and reads it in the next. */
+    /** Sets a thread-local in one message handler, and reads it in the next. */
     private static Object threadLocalOfActor(Host host, String dispatcher) throws Exception {
         ThreadLocal<Object> local = ThreadLocal.withInitial(() -> "lost");
         ActorRef actor = host.actor(props((context, message) -> {

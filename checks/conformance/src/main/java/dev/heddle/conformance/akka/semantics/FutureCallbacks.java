@@ -19,7 +19,7 @@ import scala.concurrent.Await;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
-/** The futures of Java and Scala. */
+/** Java and Scala futures. */
 final class FutureCallbacks {
     private static final FiniteDuration SCALA_PATIENCE = FiniteDuration.apply(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
@@ -75,7 +75,7 @@ final class FutureCallbacks {
         return future.cancel(false) ? "cancelled" : future.join();
     }
 
-    /** A callback that asks for the sender gets the right one only while the handler still runs. */
+    /** A callback that asks for the sender gets the right one only while the handler is still running. */
     @Allows(value = {"right", "wrong"}, racesOnPurpose = true)
     static Object senderInCallback(Host host) throws Exception {
         Events events = new Events();

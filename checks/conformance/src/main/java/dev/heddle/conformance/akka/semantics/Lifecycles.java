@@ -28,7 +28,7 @@ import dev.heddle.conformance.akka.Host;
 final class Lifecycles {
     private Lifecycles() {}
 
-    /** Reports its messages and hooks with its name, and fails at the message "fail". */
+    /** An actor that reports its messages and lifecycle hooks under its name, and fails on the message "fail". */
     private static final class Reporter extends AbstractActor {
         private final Events events;
         private final String name;
@@ -127,7 +127,7 @@ final class Lifecycles {
         return events.inOrder(2);
     }
 
-    /** An actor that subscribes at its start can miss an event that is published after {@code actorOf}. */
+    /** An actor that subscribes on startup can miss an event that is published after {@code actorOf}. */
     @Allows({"news", "nothing"})
     static Object subscriptionAtStart(Host host) throws Exception {
         Events events = new Events();
@@ -205,7 +205,10 @@ final class Lifecycles {
         return events.inOrder(2);
     }
 
-    /** The second watch ends later than the first one, which must stay silent although its actor had stopped. */
+    /**
+     * The second watch fires later than the first would. The cancelled first watch must not fire, although its actor
+     * has already stopped.
+     */
     @Allows("second")
     static Object unwatchDiscardsTerminated(Host host) throws Exception {
         Events events = new Events();

@@ -25,7 +25,7 @@ import dev.heddle.conformance.akka.Host;
 import java.util.Comparator;
 import java.util.List;
 
-/** The types of mailboxes. Each program configures its type as the mailbox {@code own}. */
+/** The mailbox types. Each program configures its type as the mailbox {@code own}. */
 final class Mailboxes {
     private static final String CONTROL_AWARE = "own.mailbox-type = akka.dispatch.UnboundedControlAwareMailbox";
     private static final String BY_LENGTH =
@@ -40,7 +40,7 @@ final class Mailboxes {
         URGENT
     }
 
-    /** A priority mailbox that prefers short texts. */
+    /** A priority mailbox that prefers short messages. */
     public static final class ShortestFirst extends UnboundedStablePriorityMailbox {
         public ShortestFirst(ActorSystem.Settings settings, Config config) {
             super(Comparator.comparingInt(envelope -> envelope.message().toString().length()));

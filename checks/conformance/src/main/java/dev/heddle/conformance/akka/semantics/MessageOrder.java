@@ -15,11 +15,11 @@ import dev.heddle.conformance.akka.Host;
 import java.io.Serializable;
 import java.util.concurrent.CompletableFuture;
 
-/** The orders of messages that Akka guarantees, and those that it leaves open. */
+/** The message orderings that Akka guarantees, and those that it leaves unspecified. */
 final class MessageOrder {
     private MessageOrder() {}
 
-    /** Returns an actor that passes each message on. */
+    /** Returns an actor that forwards each message. */
     private static ActorRef relay(Host host, ActorRef receiver) {
         return host.actor((context, message) -> receiver.forward(message, context));
     }
@@ -92,7 +92,7 @@ final class MessageOrder {
         return events.inOrder(2);
     }
 
-    /** Another sender's message can come between two messages of one handler. */
+    /** Another sender's message can come between two messages sent by one handler. */
     @Allows({"1 2 x", "1 x 2", "x 1 2"})
     static Object betweenTwoSends(Host host) throws Exception {
         Events events = new Events();

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Tools that let threads race. */
+/** Helpers for making threads race. */
 final class Races {
-    /** The most steps of {@link #compute}, which take some hundred microseconds. */
+    /** The maximum number of {@link #compute} steps, which take a few hundred microseconds in total. */
     private static final int MAX_STEPS = 200_000;
 
     private Races() {}
@@ -63,7 +63,7 @@ final class Races {
         both(work, work);
     }
 
-    /** Returns "on time" if a time has passed since a start, and otherwise "early". */
+    /** Returns "on time" if the given duration has elapsed since the start time, and "early" otherwise. */
     static String notBefore(long millis, long startNanos) {
         return System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(millis) ? "early" : "on time";
     }

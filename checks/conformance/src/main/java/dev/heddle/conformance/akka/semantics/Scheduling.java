@@ -21,10 +21,10 @@ import dev.heddle.conformance.akka.Host;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Akka's scheduler, whose tick is 10 ms, and the timers of actors. */
+/** Akka's scheduler, whose tick is 10 ms, and actor timers. */
 final class Scheduling {
     private static final Duration TICK = Duration.ofMillis(10);
-    /** A time in which a timer of one tick fires, unless the machine is very busy. */
+    /** Long enough for a one-tick timer to fire, unless the machine is very busy. */
     private static final int SOME_TICKS_MILLIS = 50;
 
     private Scheduling() {}
@@ -61,7 +61,7 @@ final class Scheduling {
         return events.inOrder(2);
     }
 
-    /** The scheduler sees a new timer at its next tick, and rounds up again. So 10 ms become 20 to 30 ms. */
+    /** The scheduler sees a new timer at its next tick, and rounds up again. So 10 ms becomes 20 to 30 ms. */
     @Allows({"sleep timer", "timer sleep"})
     static Object timerOrLongerSleep(Host host) throws Exception {
         Events events = new Events();
@@ -91,7 +91,9 @@ final class Scheduling {
         return events.next();
     }
 
-    /** The message arrives exactly if {@code cancel} returns false, although the actor has not yet received it. */
+    /**
+     * The message arrives if and only if {@code cancel} returns false, even if the actor has not received it by then.
+     */
     @Allows({"false fired", "true nothing"})
     static Object lateCancellation(Host host) throws Exception {
         Events events = new Events();
@@ -108,7 +110,7 @@ final class Scheduling {
         return events.inOrder(2);
     }
 
-    /** Sets the timer "key", waits until its message is in the mailbox, and then does something. */
+    /** An actor that sets the timer "key", waits until its message is in the mailbox, and then runs an action. */
     private static final class Dawdler extends AbstractActorWithTimers {
         private final Events events;
         private final Consumer<TimerScheduler> afterwards;
@@ -153,7 +155,7 @@ final class Scheduling {
         });
     }
 
-    /** The ticks of the scheduler pile up in the mailbox of a busy actor, ahead of a later message. */
+    /** Scheduler ticks pile up in the mailbox of a busy actor, ahead of a later message. */
     @Allows("tick tick tick")
     static Object ticksPileUp(Host host) throws Exception {
         Events events = new Events();

@@ -164,7 +164,7 @@ final class SharedMemory {
         return "sold " + sold;
     }
 
-    /** Each call of a synchronized list is atomic, but two calls are not. */
+    /** Each call to a synchronized list is atomic, but two calls are not. */
     @Allows({"[item]", "[item, item]"})
     static Object checkThenActOnSynchronizedList(Host host) throws Exception {
         List<String> list = Collections.synchronizedList(new ArrayList<>());

@@ -31,11 +31,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Stream;
 
-/** Threads, and the pools and timers of the JDK. */
+/** Threads, and JDK pools and timers. */
 final class ThreadPools {
     private ThreadPools() {}
 
-    /** Submits a task for each name, shuts the pool down, and returns the order in which the tasks have ended. */
+    /** Submits a task for each name, shuts the pool down, and returns the order in which the tasks finished. */
     private static String orderOfTasks(ExecutorService pool, String... names) throws Exception {
         Events events = new Events();
         for (String name : names) {
@@ -48,7 +48,10 @@ final class ThreadPools {
         return events.inOrder(names.length);
     }
 
-    /** Returns "met" if some tasks of a pool run at the same time, and "alone" if they do not within a time. */
+    /**
+     * Returns "met" if the given number of pool tasks run at the same time, and "alone" if they do not within the
+     * timeout.
+     */
     private static String meet(ExecutorService pool, int tasks, Duration within) throws Exception {
         CountDownLatch arrived = new CountDownLatch(tasks);
         List<Future<Boolean>> results = pool.invokeAll(Collections.<Callable<Boolean>>nCopies(tasks, () -> {
@@ -124,7 +127,7 @@ final class ThreadPools {
         return orderOfTasks(Executors.newSingleThreadExecutor(), "a", "b", "c");
     }
 
-    /** The third task starts only when one of the first two has ended, so it is never the first to end. */
+    /** The third task starts only when one of the first two has finished, so it is never the first to finish. */
     @Allows({"a b c", "a c b", "b a c", "b c a"})
     static Object fixedPoolOrder(Host host) throws Exception {
         return orderOfTasks(Executors.newFixedThreadPool(2), "a", "b", "c");

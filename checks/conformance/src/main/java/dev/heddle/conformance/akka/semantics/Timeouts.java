@@ -25,7 +25,7 @@ import scala.concurrent.Await;
 import scala.concurrent.Promise;
 import scala.concurrent.duration.FiniteDuration;
 
-/** Each way to wait with a timeout. The wait never ends early, and it ends late only if the machine is busy. */
+/** Every kind of timed wait. The wait never ends early, and it ends late only if the machine is busy. */
 final class Timeouts {
     /** Just above a round number, so that a wait which is rounded up or polls is late. */
     private static final long MILLIS = 31;
@@ -34,7 +34,7 @@ final class Timeouts {
 
     private Timeouts() {}
 
-    /** Repeats a wait until it ends on time, which tells a wrong timeout from a busy machine. */
+    /** Repeats a wait until it ends on time, which distinguishes a wrong timeout from a busy machine. */
     private static String measure(Work wait) throws Exception {
         for (int i = 0; i < ATTEMPTS; i++) {
             long startNanos = System.nanoTime();

@@ -32,7 +32,10 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Waiting {
     private Waiting() {}
 
-    /** Starts a thread that waits, and interrupts it. Returns the end of the wait, and the thread's flag after it. */
+    /**
+     * Starts a thread that waits, and interrupts it. Returns how the wait ended, and the thread's interrupt flag
+     * afterward.
+     */
     private static String interrupt(Work wait) throws Exception {
         Events events = new Events();
         Thread waiter = start(() -> {
@@ -192,7 +195,7 @@ final class Waiting {
         return stuck.get() ? "stuck" : "passed";
     }
 
-    /** A thread that sleeps keeps its monitor. */
+    /** A sleeping thread keeps its monitor. */
     @Allows("begin end begin end")
     static Object sleepInMonitor(Host host) throws Exception {
         Events events = new Events();
@@ -215,12 +218,12 @@ final class Waiting {
         Flag flag = new Flag();
         tell(host.actor((context, message) -> flag.set = true), "set");
         while (!flag.set) {
-            // Spins without any call.
+            // Spins without making any calls.
         }
         return "seen";
     }
 
-    /** Time must pass although the waiting thread can always run. */
+    /** Time must advance even though the waiting thread is always runnable. */
     @Allows("seen")
     static Object busyWaitForSleeper(Host host) {
         AtomicBoolean flag = new AtomicBoolean();

@@ -1,2 +1,2 @@
-/** Programs that show which orders and times are possible within a JVM, and which are not. */
+/** Programs that show which interleavings and timings are possible within a JVM, and which are not. */
 package dev.heddle.conformance.akka.semantics;

@@ -3,7 +3,7 @@ package com.example;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorRef;
 
-/** Sells what the warehouse has. */
+/** A shop that sells the warehouse's stock. */
 public class Shop extends AbstractActor {
     private final ActorRef warehouse;
 

@@ -2,7 +2,7 @@ package com.example;
 
 import org.apache.pekko.actor.AbstractActor;
 
-/** Knows how many are left. */
+/** A warehouse that tracks the remaining stock. */
 public class Warehouse extends AbstractActor {
     record HowMany() {}
 
