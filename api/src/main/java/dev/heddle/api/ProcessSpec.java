@@ -123,7 +123,7 @@ public final class ProcessSpec implements NodeSpec<Object> {
              * Runs a command in the server's process, and delivers its reply later. An exception counts as an error
              * reply.
              */
-            void execute(Object command, Consumer<Object> answer);
+            void execute(Object command, Consumer<Object> reply);
         }
     }
 }

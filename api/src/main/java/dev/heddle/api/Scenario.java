@@ -174,8 +174,8 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario readyWhen(Predicate<States> condition);
 
     /**
-     * Sets the simulated time of an execution, from the moment at which the system is ready until the recovery phase. By
-     * default, processes run for 90 seconds, and actors for 500 deliveries. Needs simulated time.
+     * Sets the simulated time of an execution, from the moment at which the system is ready until the recovery phase.
+     * By default, processes run for 90 seconds, and actors for 500 deliveries. Needs simulated time.
      *
      * @throws IllegalArgumentException unless the time lies between 1 ms and 365 days
      */
@@ -217,8 +217,8 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario corruptions(Function<Object, List<Object>> value);
 
     /**
-     * Sets the simulated time that the system needs to recover once faults have stopped. One execution in ten then has a
-     * recovery phase of this length: no fault happens, and everything is delivered in order. Invariants like {@code
+     * Sets the simulated time that the system needs to recover once faults have stopped. One execution in ten then has
+     * a recovery phase of this length: no fault happens, and everything is delivered in order. Invariants like {@code
      * no-progress} are checked there. The recovery phase is longer if a property has a later deadline.
      *
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days

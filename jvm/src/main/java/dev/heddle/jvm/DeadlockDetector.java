@@ -56,7 +56,7 @@ final class DeadlockDetector {
         Clause wait = thread != awaited && thread.owner() == awaited.owner()
                 ? Clause.of("one thread of %s waits for another", name(thread))
                 : Clause.of("%s waits for %s", name(thread), name(awaited));
-        return Clause.of("%s%s", wait, place(thread));
+        return Clause.of("%s%s", wait, location(thread));
     }
 
     private static Clause name(SimulatedThread thread) {
@@ -137,7 +137,7 @@ final class DeadlockDetector {
                 if (threads.equals(stuck.get()) && suspensions(threads) == before) {
                     report(threads, "pool", Clause.of("all threads of %s wait for work that needs one of them: %s",
                             pool, Clause.join(", ", threads.stream()
-                                    .map(thread -> Clause.of("%s%s", name(thread), place(thread))).distinct()
+                                    .map(thread -> Clause.of("%s%s", name(thread), location(thread))).distinct()
                                     .toList())));
                 }
             };
@@ -149,7 +149,7 @@ final class DeadlockDetector {
         return threads.stream().mapToInt(thread -> thread.suspensions).sum();
     }
 
-    private static String place(SimulatedThread thread) {
+    private static String location(SimulatedThread thread) {
         return Frames.ofApplication(thread.carrier.thread).stream().findFirst().map(at -> " at " + at).orElse("");
     }
 

@@ -122,7 +122,7 @@ final class Frames {
      * Returns the line of the branch being recorded, or an empty string if the branch is in a constructor, a getter
      * or a method such as {@code equals}.
      */
-    static String placeOfBranch() {
+    static String locationOfBranch() {
         return WALKER.walk(frames -> frames.filter(frame -> ApplicationCode.contains(frame.getClassName())).findFirst())
                 .filter(frame -> frame.getFileName() != null && frame.getLineNumber() > 0
                         && !frame.getMethodName().matches("<init>|hashCode|equals|toString|(get|is)[A-Z].*")

@@ -172,19 +172,19 @@ public final class Instructions {
     }
 
     /** Called before an operation that a loop may use to wait for another thread. */
-    public static void poll(int place) {
+    public static void poll(int location) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
-            thread.spinning.pass(place);
+            thread.spinning.pass(location);
             thread.spinning.spend(Spinning.POLL_NANOS);
         }
     }
 
     /** Called at a source location that shows whether a waiting loop has advanced. */
-    public static void pass(int place) {
+    public static void pass(int location) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
-            thread.spinning.pass(place);
+            thread.spinning.pass(location);
         }
     }
 
@@ -199,18 +199,18 @@ public final class Instructions {
     /**
      * Called before a send, a lock or an operation on a concurrent class.
      *
-     * @param place the source file and line
+     * @param location the source file and line
      */
-    public static void operation(boolean shared, String place) {
+    public static void operation(boolean shared, String location) {
         if (SharedAccesses.watching != 0) {
-            watchedOperation(shared, place);
+            watchedOperation(shared, location);
         }
     }
 
-    private static void watchedOperation(boolean shared, String place) {
+    private static void watchedOperation(boolean shared, String location) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
-            thread.process.jvm.accesses.operation(thread, shared, place);
+            thread.process.jvm.accesses.operation(thread, shared, location);
         }
     }
 
@@ -220,19 +220,20 @@ public final class Instructions {
      * @param object null for a static field
      * @param flags the sum of {@link Handlers#WRITES} and {@link Handlers#VOLATILE}, as applicable
      */
-    public static void access(Object object, String name, int flags, String place) {
+    public static void access(Object object, String name, int flags, String location) {
         if (SharedAccesses.watching != 0) {
-            watchedAccess(object, name, flags, place);
+            watchedAccess(object, name, flags, location);
         }
     }
 
-    private static void watchedAccess(Object object, String name, int flags, String place) {
+    private static void watchedAccess(Object object, String name, int flags, String location) {
         SimulatedThread thread = SimulatedThread.current();
         boolean writes = (flags & Handlers.WRITES) != 0;
         if (thread != null && (flags & Handlers.VOLATILE) != 0) {
-            thread.process.jvm.accesses.safeAccess(thread, object, name, writes, place);
+            thread.process.jvm.accesses.safeAccess(thread, object, name, writes, location);
         } else if (thread != null) {
-            thread.process.jvm.accesses.access(thread, new Access.OfField(object, name, writes), name, writes, place);
+            thread.process.jvm.accesses.access(thread, new Access.OfField(object, name, writes), name, writes,
+                    location);
         }
     }
 
@@ -244,16 +245,16 @@ public final class Instructions {
         SimulatedThread thread = SharedAccesses.watching == 0 ? null : SimulatedThread.current();
         Note.Site site = thread == null ? Note.Site.NONE : Frames.site(thread.process::isApplication);
         if (site.callee().matches("(write|copy).*|newOutputStream|newBufferedWriter")) {
-            operation(true, site.place().replace(' ', '_'));
+            operation(true, site.location().replace(' ', '_'));
         }
     }
 
     /** Called before an array element access. */
-    public static void element(Object array, int index, boolean writes, String place) {
+    public static void element(Object array, int index, boolean writes, String location) {
         SimulatedThread thread = SharedAccesses.watching == 0 || array == null ? null : SimulatedThread.current();
         if (thread != null) {
             thread.process.jvm.accesses.access(
-                    thread, new Access.OfElement(array, index, writes), array.getClass().getName(), writes, place);
+                    thread, new Access.OfElement(array, index, writes), array.getClass().getName(), writes, location);
         }
     }
 
@@ -263,13 +264,13 @@ public final class Instructions {
      * @param key the first argument if it is an object, or else null
      * @param owner the class that the call names
      */
-    public static void use(Object receiver, Object key, String owner, String method, String place) {
+    public static void use(Object receiver, Object key, String owner, String method, String location) {
         if (SharedAccesses.watching != 0) {
-            watchedUse(receiver, key, owner, method, place);
+            watchedUse(receiver, key, owner, method, location);
         }
     }
 
-    private static void watchedUse(Object receiver, Object key, String owner, String method, String place) {
+    private static void watchedUse(Object receiver, Object key, String owner, String method, String location) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread == null) {
             return;
@@ -278,18 +279,18 @@ public final class Instructions {
         Object target = accesses.unsafe.behind(receiver);
         if (target != null) {
             accesses.access(thread, new Access.OfCall(target, receiver, method, key), target.getClass().getName(),
-                    CallEffect.mayChange(method), place);
+                    CallEffect.mayChange(method), location);
         } else {
-            accesses.safeAccess(thread, receiver, owner, CallEffect.mayChange(method), place);
-            accesses.noteConcurrentCall(thread, receiver, method, key, place);
+            accesses.safeAccess(thread, receiver, owner, CallEffect.mayChange(method), location);
+            accesses.noteConcurrentCall(thread, receiver, method, key, location);
         }
     }
 
     /** Called after the application has created an object that may not be thread-safe. */
-    public static void created(Object object, String place) {
+    public static void created(Object object, String location) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
-            thread.process.jvm.accesses.created(thread, object, place);
+            thread.process.jvm.accesses.created(thread, object, location);
         }
     }
 }

@@ -79,37 +79,38 @@ final class SharedAccesses {
     }
 
     /** Called before a thread uses a field or an element, which belongs to a {@linkplain NearMisses variable}. */
-    void access(SimulatedThread thread, Access access, String variable, boolean writes, String place) {
+    void access(SimulatedThread thread, Access access, String variable, boolean writes, String location) {
         if (isWatched(thread)) {
             if (jvm.isPreempted()) {
-                lookForWitness(thread, access, place);
+                lookForWitness(thread, access, location);
             }
-            reach(thread, nearMisses.record(variable, access.target(), user(thread), writes, place), access, place);
+            reach(thread, nearMisses.record(variable, access.target(), user(thread), writes, location), access,
+                    location);
         }
         if (isNoted(thread)) {
-            SimulatedJvm.runOutside(() -> notes.access(access, variable, writes, place));
+            SimulatedJvm.runOutside(() -> notes.access(access, variable, writes, location));
         }
     }
 
     /** Called before an operation on a variable that cannot have a data race, such as a volatile field. */
-    void safeAccess(SimulatedThread thread, Object object, String variable, boolean writes, String place) {
+    void safeAccess(SimulatedThread thread, Object object, String variable, boolean writes, String location) {
         if (isWatched(thread)) {
-            Sharing sharing = nearMisses.record(variable, object, user(thread), writes, place);
-            reach(thread, sharing == Sharing.NONE && isConcurrent(object) ? Sharing.SHARED : sharing, null, place);
+            Sharing sharing = nearMisses.record(variable, object, user(thread), writes, location);
+            reach(thread, sharing == Sharing.NONE && isConcurrent(object) ? Sharing.SHARED : sharing, null, location);
         }
         if (isNoted(thread) && variable.contains(".")) {
             Access field = new Access.OfField(object, variable, writes);
-            SimulatedJvm.runOutside(() -> notes.access(field, variable, writes, place));
+            SimulatedJvm.runOutside(() -> notes.access(field, variable, writes, location));
         } else if (isNoted(thread)) {
-            notes.operation(place);
+            notes.operation(location);
         }
     }
 
     /** Records a call for explanations if its receiver is a concurrent collection. */
-    void noteConcurrentCall(SimulatedThread thread, Object receiver, String method, Object key, String place) {
+    void noteConcurrentCall(SimulatedThread thread, Object receiver, String method, Object key, String location) {
         if (isNoted(thread) && isConcurrent(receiver) && !(receiver instanceof Iterator)) {
             SimulatedJvm.runOutside(() -> notes.access(new Access.OfCall(receiver, receiver, method, key),
-                    receiver.getClass().getName(), CallEffect.mayChange(method), place));
+                    receiver.getClass().getName(), CallEffect.mayChange(method), location));
         }
     }
 
@@ -117,12 +118,12 @@ final class SharedAccesses {
      * Called after a thread has created an object. Creation counts as a write, so the first use by another thread
      * stands out.
      */
-    void created(SimulatedThread thread, Object object, String place) {
+    void created(SimulatedThread thread, Object object, String location) {
         Object target = unsafe.behind(object);
         if (target != null) {
-            SimulatedJvm.runOutside(() -> unsafe.created(target, place));
+            SimulatedJvm.runOutside(() -> unsafe.created(target, location));
             if (preemptions.arePossible() && canRunBesideOthers(thread)) {
-                nearMisses.record(target.getClass().getName(), target, user(thread), true, place);
+                nearMisses.record(target.getClass().getName(), target, user(thread), true, location);
             }
         }
     }
@@ -132,12 +133,12 @@ final class SharedAccesses {
     }
 
     /** Called before any other operation at which a thread can be preempted. */
-    void operation(SimulatedThread thread, boolean shared, String place) {
+    void operation(SimulatedThread thread, boolean shared, String location) {
         if (isWatched(thread)) {
-            reach(thread, shared ? Sharing.SHARED : Sharing.NONE, null, place);
+            reach(thread, shared ? Sharing.SHARED : Sharing.NONE, null, location);
         }
         if (isNoted(thread)) {
-            notes.operation(place);
+            notes.operation(location);
         }
     }
 
@@ -148,7 +149,7 @@ final class SharedAccesses {
     private void noteBranch(boolean[] flags, int probe) {
         if ((jvm.world.cluster().ranApplication() || jvm.port.handled() instanceof Pool.Submitted)
                 && isNoted(SimulatedThread.current())) {
-            SimulatedJvm.runOutside(() -> notes.branch(flags, probe, Frames::placeOfBranch));
+            SimulatedJvm.runOutside(() -> notes.branch(flags, probe, Frames::locationOfBranch));
         }
     }
 
@@ -160,29 +161,29 @@ final class SharedAccesses {
         return jvm.port.handled() instanceof Pool.Submitted task ? task : thread.owner();
     }
 
-    private void reach(SimulatedThread thread, Sharing sharing, Access access, String place) {
+    private void reach(SimulatedThread thread, Sharing sharing, Access access, String location) {
         // The operation after a conflicting access is also worth a preemption: it may be the second half of a
         // check-then-act.
         Sharing aim = thread == lastInConflict ? Sharing.CONFLICTING : sharing;
         lastInConflict = sharing == Sharing.CONFLICTING ? thread : null;
-        if (preemptions.reach(thread.owner(), place, aim, () -> Frames.canBePreempted(thread))) {
+        if (preemptions.reach(thread.owner(), location, aim, () -> Frames.canBePreempted(thread))) {
             thread.nextAccess = access;
             thread.preemptedAtStep = jvm.world.history().steps();
             try {
-                thread.preempt(place);
+                thread.preempt(location);
             } finally {
                 thread.nextAccess = null;
             }
         }
     }
 
-    private void lookForWitness(SimulatedThread thread, Access access, String place) {
+    private void lookForWitness(SimulatedThread thread, Access access, String location) {
         for (int i = 0; i < jvm.suspended.size(); i++) {
             SimulatedThread other = jvm.suspended.get(i);
             Access waiting = other.nextAccess;
             if (waiting != null && waiting.target() == access.target() && other.process == thread.process
                     && areUnlocked(waiting, access) && conflict(thread, waiting, access) && other.nextAccess == waiting
-                    && reported.add(List.of(other.preemptedAtStep, place, access.action()))) {
+                    && reported.add(List.of(other.preemptedAtStep, location, access.action()))) {
                 SimulatedJvm.runOutside(() -> jvm.races().report(new DataRace(thread.process.node().name(),
                         memory(access),
                         waiting.isHarmful() && access.isHarmful(),

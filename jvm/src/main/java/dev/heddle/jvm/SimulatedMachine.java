@@ -90,7 +90,8 @@ public final class SimulatedMachine {
         public static Region ofBuild() {
             return SimulatedJvm.outside(() -> {
                 List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();
-                boolean hasLocale = flags.stream().anyMatch(flag -> flag.matches("-Duser\\.(language|country|region)=.+"));
+                boolean hasLocale =
+                        flags.stream().anyMatch(flag -> flag.matches("-Duser\\.(language|country|region)=.+"));
                 boolean hasZone = System.getenv("TZ") != null
                         || flags.stream().anyMatch(flag -> flag.startsWith("-Duser.timezone="));
                 return new Region(

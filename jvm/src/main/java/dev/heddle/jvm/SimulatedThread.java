@@ -289,11 +289,11 @@ public final class SimulatedThread {
     }
 
     /** Briefly suspends this thread, which must be the caller. */
-    void preempt(String place) {
+    void preempt(String location) {
         process.jvm.runDeferred();
         state = State.PREEMPTED;
         process.jvm.preempted++;
-        process.jvm.port.ready(new Resumption(owner, place), this::resume);
+        process.jvm.port.ready(new Resumption(owner, location), this::resume);
         try {
             suspend();
         } finally {

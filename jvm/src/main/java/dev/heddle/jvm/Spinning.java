@@ -108,12 +108,12 @@ final class Spinning {
     }
 
     /** Records that the thread passes a source location in a loop. Only the lowest six bits of its number count. */
-    void pass(int place) {
+    void pass(int location) {
         if (2 * owedNanos >= lastPauseNanos) {
-            placesLater |= 1L << place;
+            placesLater |= 1L << location;
         } else if (passed < REACTION) {
             passed++;
-            placesAfter |= 1L << place;
+            placesAfter |= 1L << location;
         }
     }
 

@@ -179,8 +179,8 @@ public final class WaitCalls {
      * Returns the {@linkplain Instructions#lockOf substitute lock} for an object, unless the object itself is locked.
      */
     private static Object heldLock(Object object) {
-        Object standIn = Instructions.lockOf(object);
-        return standIn == object || Thread.holdsLock(object) ? object : standIn;
+        Object fake = Instructions.lockOf(object);
+        return fake == object || Thread.holdsLock(object) ? object : fake;
     }
 
     private static void notifyWaiters(Object lock, boolean all) {

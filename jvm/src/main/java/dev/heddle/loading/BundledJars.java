@@ -14,8 +14,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The jars that are nested in {@code heddle.jar}, in directories below {@code META-INF/heddle/jars}. Classes can only be
- * loaded from files, so the jars are unpacked into the cache, or into a temporary directory if there is no usable cache.
+ * The jars that are nested in {@code heddle.jar}, in directories below {@code META-INF/heddle/jars}. Classes can only
+ * be loaded from files, so the jars are unpacked into the cache, or into a temporary directory if there is no usable
+ * cache.
  */
 public final class BundledJars {
     /** The directory with akka-actor and its dependencies. */

@@ -115,9 +115,9 @@ public final class MavenArtifacts {
         return properties;
     }
 
-    private static void keep(byte[] answer, Path file) {
+    private static void keep(byte[] reply, Path file) {
         try {
-            WholeFile.write(file, answer);
+            WholeFile.write(file, reply);
         } catch (IOException unusable) {
             // The cache is full or read-only, so the next run resolves the artifacts again.
         }

@@ -1,6 +1,6 @@
 package dev.heddle.loading;
 
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +16,7 @@ final class NearestNames {
     static String explain(String wanted, ClassPath classPath) {
         String simple = simpleName(wanted);
         List<String> similar = classPath.classNames()
-                .filter(name -> Likeness.nearest(simple, List.of(simpleName(name))).isPresent())
+                .filter(name -> Similarity.nearest(simple, List.of(simpleName(name))).isPresent())
                 .toList();
         if (similar.stream().anyMatch(name -> name.indexOf('\uFFFD') >= 0)) {
             return "the class '" + wanted + "' cannot be found: the locale does not have all characters of its name; "
@@ -26,7 +26,7 @@ final class NearestNames {
                 .filter(name -> isScenario(name.replace('.', '/'), classPath))
                 .collect(Collectors.toMap(NearestNames::simpleName, name -> name, (first, other) -> first,
                         TreeMap::new));
-        return "there is no class '" + wanted + "' on the classpath" + Likeness.nearest(simple, scenarios.keySet())
+        return "there is no class '" + wanted + "' on the classpath" + Similarity.nearest(simple, scenarios.keySet())
                 .map(near -> "; did you mean " + scenarios.get(near) + "?")
                 .orElse("; add the jar or directory that holds it");
     }

@@ -108,8 +108,8 @@ final class Scopes {
     }
 
     /**
-     * Returns the scope of a class that is not part of a runtime. The application consists of all directories, of the jars
-     * that use the actor library or Heddle, and of the classes that belong to it {@link #byPackage}.
+     * Returns the scope of a class that is not part of a runtime. The application consists of all directories, of the
+     * jars that use the actor library or Heddle, and of the classes that belong to it {@link #byPackage}.
      */
     private Scope ofClassPath(String name) {
         ClassPathEntry entry = classPath.find(name + ".class");

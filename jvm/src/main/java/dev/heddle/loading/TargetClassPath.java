@@ -144,7 +144,8 @@ public final class TargetClassPath implements AutoCloseable {
             found.forEach(jars::add);
         } catch (IOException e) {
             throw new LoadingException(
-                    "classpath: cannot list the jars of '" + directory + File.separator + "*'; correct the directory", e);
+                    "classpath: cannot list the jars of '" + directory + File.separator + "*'; correct the directory",
+                    e);
         }
         jars.sort(null);
         return jars;

@@ -162,7 +162,8 @@ class FileTest {
         Path jar = Files.writeString(directory.resolve("library.jar"), "real");
         FileTime real = Files.getLastModifiedTime(jar);
         assertEquals("1000",
-                transcript(() -> note(Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000)).toFile().lastModified())));
+                transcript(() -> note(
+                        Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000)).toFile().lastModified())));
         assertEquals(real, Files.getLastModifiedTime(jar));
     }
 
@@ -190,6 +191,7 @@ class FileTest {
     @Test
     void aThreadThatWaitsForChangesEndsWithItsProcess() {
         assertEquals("",
-                new Simulation(() -> FileSystems.getDefault().newWatchService().take()).with("at 1s crash n1").transcript());
+                new Simulation(() -> FileSystems.getDefault().newWatchService().take()).with("at 1s crash n1")
+                        .transcript());
     }
 }

@@ -367,7 +367,8 @@ class OwnJvmTest {
     @Test
     void eachProcessNumbersItsHttpClientsFromOne() {
         assertEquals("(1)\n(1)",
-                new Simulation(2, () -> note(HttpClient.newHttpClient().toString().replaceAll(".*\\(", "("))).transcript());
+                new Simulation(2, () -> note(HttpClient.newHttpClient().toString().replaceAll(".*\\(", "(")))
+                        .transcript());
     }
 
     @Test

@@ -109,7 +109,8 @@ class PreemptionTest {
         String write = "PreemptionTest.java:30";
         Set<String> transcripts = twoThreads(Account::deposit).with("at 0s preempt n1/a at " + write).withSteps()
                 .distinctTranscripts(10);
-        assertTrue(transcripts.stream().allMatch(transcript -> transcript.contains("resume at " + write)), transcripts::toString);
+        assertTrue(transcripts.stream().allMatch(transcript -> transcript.contains("resume at " + write)),
+                transcripts::toString);
         assertTrue(transcripts.stream().anyMatch(transcript -> transcript.endsWith("\n2")), transcripts::toString);
     }
 

@@ -197,7 +197,8 @@ class RefusalTest {
 
         for (Program define : List.<Program>of(inPlugin, () -> MethodHandles.lookup().defineClass(bytes))) {
             String transcript = transcript(() -> assertThrows(ClassFormatError.class, define::run));
-            assertTrue(transcript.matches("refused: the application defined a class that Heddle cannot rewrite.*Huge.*"),
+            assertTrue(
+                    transcript.matches("refused: the application defined a class that Heddle cannot rewrite.*Huge.*"),
                     transcript);
         }
     }

@@ -104,7 +104,8 @@ class SeedTest {
 
     @Test
     void theHashesOfEnumsAndClassesFollowFromTheirNames() {
-        assertEquals("1651682815 1339641284", transcript(() -> note(Color.GREEN.hashCode() + " " + Item.class.hashCode())));
+        assertEquals("1651682815 1339641284",
+                transcript(() -> note(Color.GREEN.hashCode() + " " + Item.class.hashCode())));
     }
 
     @Test

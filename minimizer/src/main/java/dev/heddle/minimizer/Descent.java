@@ -176,7 +176,7 @@ final class Descent {
         } catch (UncontrolledException e) {
             return null;
         }
-        if (execution != null && !execution.violation().sameShape(current.violation())) {
+        if (execution != null && !execution.violation().sameSignature(current.violation())) {
             otherViolations.putIfAbsent(execution.violation().shape(), execution);
             return null;
         }

@@ -114,11 +114,12 @@ public final class Minimizer {
             throw UnreliableException.absent("the schedule shows no violation when it is replayed leniently");
         } else if (first == null || second == null) {
             throw new UnreliableException("the schedule shows its violation only sometimes");
-        } else if (!first.schedule().equals(second.schedule()) || !first.violation().sameShape(second.violation())) {
+        } else if (!first.schedule().equals(second.schedule())
+                || !first.violation().sameSignature(second.violation())) {
             throw new UnreliableException("the schedule runs differently in two replays");
         }
         String recorded = schedule.header().violation();
-        if (!recorded.isEmpty() && !first.violation().sameShape(recorded)) {
+        if (!recorded.isEmpty() && !first.violation().sameSignature(recorded)) {
             throw UnreliableException.absent("the schedule shows a violation other than the recorded one (" + recorded
                     + "): " + first.violation().shape() + ": " + first.violation().detail());
         }

@@ -41,7 +41,7 @@ import java.util.function.Function;
  * Only the thread that created the coordinator may use a session; any thread may call {@link #interrupt}.
  */
 public final class DebugSession {
-    private static final int DEFAULT_SETTLE_MILLIS = 10_000;
+    private static final int DEFAULT_RECOVERY_MILLIS = 10_000;
 
     private final Coordinator coordinator;
     private final Target target;
@@ -251,7 +251,7 @@ public final class DebugSession {
     /** Returns the event that ends all faults. */
     public Event settle() {
         int millis = target.settleMillis();
-        return new Settle(millis > 0 ? millis : DEFAULT_SETTLE_MILLIS);
+        return new Settle(millis > 0 ? millis : DEFAULT_RECOVERY_MILLIS);
     }
 
     /** Removes the next events from the script; later events are replayed if they are still possible. */
@@ -372,7 +372,7 @@ public final class DebugSession {
     public static String ending(Timeline timeline) {
         if (timeline.outcome() instanceof Outcome.Violated violated) {
             return violated.violation().invariant() + " violated";
-        } else if (timeline.outcome() instanceof Outcome.Rejected rejected) {
+        } else if (timeline.outcome() instanceof Outcome.Unsupported rejected) {
             return "rejected: " + rejected.uncontrolled().what();
         }
         return "no violation";
@@ -380,7 +380,8 @@ public final class DebugSession {
 
     /** Returns a hint on how to continue from the end of an execution. */
     public static String continuationHint(Timeline timeline) {
-        boolean over = timeline.outcome() instanceof Outcome.Violated || timeline.outcome() instanceof Outcome.Rejected;
+        boolean over =
+                timeline.outcome() instanceof Outcome.Violated || timeline.outcome() instanceof Outcome.Unsupported;
         return over
                 ? "'back' returns to the step before, and 'pending' lists other events"
                 : "go back, or add an event ('pending' lists the possible deliveries)";

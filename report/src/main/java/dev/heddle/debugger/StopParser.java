@@ -3,7 +3,7 @@ package dev.heddle.debugger;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.minimizer.EventShape;
 import java.util.Collection;
 import java.util.Comparator;
@@ -127,7 +127,7 @@ public final class StopParser {
 
     /** Returns a suggestion for a misspelt name, and the known names. */
     public static String hint(String given, Collection<String> known) {
-        return Likeness.hint(given, known)
+        return Similarity.hint(given, known)
                 + (known.isEmpty() ? "" : " (known: " + String.join(", ", known) + ")");
     }
 }

@@ -108,7 +108,7 @@ public final class JsonEvents {
                 .putIfPresent("down", down ? true : null)
                 .putIfPresent("changes", changes.stream().map(change -> change(change, execution)).toList())
                 .putIfPresent("sent", sent)
-                .putIfPresent("answers", output.answers().stream().map(answer -> answer(answer, execution)).toList())
+                .putIfPresent("answers", output.replies().stream().map(reply -> reply(reply, execution)).toList())
                 .putIfPresent("log", output.log().stream().map(logged -> logged(logged, execution)).toList())
                 .putIfPresent("uncaught",
                         output.uncaught() == null ? null : execution.clip(output.uncaught().exception()))
@@ -122,11 +122,11 @@ public final class JsonEvents {
                 .put("after", execution.clip(change.after()));
     }
 
-    private static Json answer(StepRecord.Answer answer, SpaceTime execution) {
+    private static Json reply(StepRecord.Answer reply, SpaceTime execution) {
         return new Json()
-                .put("from", answer.from())
-                .put("client", answer.client())
-                .put("text", execution.clip(answer.text()));
+                .put("from", reply.from())
+                .put("client", reply.client())
+                .put("text", execution.clip(reply.text()));
     }
 
     private static Json logged(LogLine line, SpaceTime execution) {

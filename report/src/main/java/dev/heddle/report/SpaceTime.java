@@ -84,7 +84,7 @@ public final class SpaceTime {
         }
         Map<String, Integer> lastOnLane = new HashMap<>();
         for (StepRecord step : execution.steps()) {
-            step.output().answers().forEach(answer -> addClients(answer.client()));
+            step.output().replies().forEach(reply -> addClients(reply.client()));
             int message = messages.getOrDefault(EventShape.handover(step.event()), -1);
             if (step.event() instanceof Arrive) {
                 arrived.set(message);

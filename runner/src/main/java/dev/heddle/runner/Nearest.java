@@ -1,6 +1,6 @@
 package dev.heddle.runner;
 
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
@@ -26,7 +26,7 @@ public final class Nearest {
     /** Returns one line with the unknown name, the most similar known name, and all known names. */
     public static String unknown(String kind, String given, Collection<String> known) {
         String listed = known.isEmpty() ? "none" : known.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
-        return "unknown " + kind + " '" + given + "'" + Likeness.hint(given, known)
+        return "unknown " + kind + " '" + given + "'" + Similarity.hint(given, known)
                 + " (known: " + listed + (known.size() > MAX_LISTED ? ", ...)" : ")");
     }
 }

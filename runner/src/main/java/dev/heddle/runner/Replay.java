@@ -48,7 +48,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             int differing,
             Caveats caveats) {
         /** Returns the result for a target that did something uncontrolled before anything was recorded. */
-        public static Result rejected(Outcome.Rejected outcome, long deliveries) {
+        public static Result rejected(Outcome.Unsupported outcome, long deliveries) {
             return new Result(outcome, List.of(), deliveries, null, null, 0, new Caveats(Set.of()));
         }
 
@@ -73,7 +73,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
 
         /** Explains the violation, if there is one. */
         public Explanation explanation(ResolvedTarget target) {
-            return outcome instanceof Outcome.Violated end ? target.explanation(executed, end.violation()) : Explanation.NONE;
+            return outcome instanceof Outcome.Violated end ? target.explanation(executed, end.violation())
+                    : Explanation.NONE;
         }
 
         /** Returns the number of events that were not possible. */
@@ -107,7 +108,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         try {
             return HangGuard.replaying(schedule, () -> replay(target, invariants, heartbeat, recorder), heartbeat);
         } catch (UncontrolledException hung) {
-            return Result.rejected(new Outcome.Rejected(hung.behavior()), heartbeat.deliveries());
+            return Result.rejected(new Outcome.Unsupported(hung.behavior()), heartbeat.deliveries());
         } catch (HookError error) {
             failed.accept(TraceFormatter.text(schedule.header(),
                     ("The execution ends with an error: " + error.getMessage()).lines().toList(), recorder.record()));

@@ -19,7 +19,7 @@ public record Verification(Status status, String output) {
         /** The replay diverged, or did not show the recorded violation. */
         DIVERGED,
         /** The target did something in the replay that cannot be controlled. */
-        REJECTED
+        UNSUPPORTED
     }
 
     /** Returns true if the violation was confirmed, false if not, and null if that is unknown. */
@@ -32,16 +32,16 @@ public record Verification(Status status, String output) {
         return switch (status) {
             case NONE, CONFIRMED -> ExitCode.VIOLATION;
             case DIVERGED -> ExitCode.DIVERGED;
-            case REJECTED -> ExitCode.REJECTED;
+            case UNSUPPORTED -> ExitCode.UNSUPPORTED;
         };
     }
 
     /** Returns one line about uncontrolled behavior in the replay, or null. */
     public String rejection() {
-        return status == Status.REJECTED ? "in a fresh JVM: " + output.lines().findFirst().orElse("") : null;
+        return status == Status.UNSUPPORTED ? "in a fresh JVM: " + output.lines().findFirst().orElse("") : null;
     }
 
     public boolean failed() {
-        return status == Status.DIVERGED || status == Status.REJECTED;
+        return status == Status.DIVERGED || status == Status.UNSUPPORTED;
     }
 }

@@ -10,8 +10,8 @@ import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
-import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.jvm.SimulatedJvm;
@@ -142,14 +142,15 @@ public final class ScenarioTargets implements TargetFactory {
         }
         for (Invariant invariant : scenario.optional) {
             if (invariant.within() != null && invariant.within().compareTo(scenario.recoveryPhase()) > 0) {
-                throw new IllegalArgumentException("the property '" + invariant.id() + "' needs a longer recovery phase than"
-                        + " the scenario has; add recoversWithin(…) with its deadline, or pass it to check");
+                throw new IllegalArgumentException(
+                        "the property '" + invariant.id() + "' needs a longer recovery phase than"
+                                + " the scenario has; add recoversWithin(…) with its deadline, or pass it to check");
             }
         }
         for (String skipped : scenario.spec.skipped) {
             if (!ids.contains(skipped)) {
                 throw new IllegalArgumentException(
-                        "skipProperties: unknown invariant '" + skipped + "'" + Likeness.hint(skipped, ids));
+                        "skipProperties: unknown invariant '" + skipped + "'" + Similarity.hint(skipped, ids));
             }
         }
     }

@@ -30,7 +30,7 @@ record ScenarioWorkload(Commands commands, ClientCommands clients) implements Wo
     }
 
     @Override
-    public boolean serves(String answer) {
-        return Hooks.call("Commands.serves", () -> commands.serves(answer));
+    public boolean serves(String reply) {
+        return Hooks.call("Commands.serves", () -> commands.serves(reply));
     }
 }

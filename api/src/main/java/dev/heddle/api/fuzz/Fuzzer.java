@@ -118,8 +118,8 @@ public interface Fuzzer {
     }
 
     /** Sets the directory of schedules that are replayed first; {@code src/test/heddle} by default. */
-    default Fuzzer corpus(Path value) {
-        return set("corpus", value);
+    default Fuzzer regressions(Path value) {
+        return set("regressions", value);
     }
 
     /** Replays only one schedule, instead of the corpus and the search. */

@@ -138,7 +138,7 @@ class ApplicationsTest {
     private static String observe(Replayer replayer, Schedule schedule) {
         List<String> seen = new ArrayList<>();
         ExecutionRecorder recorder = new ExecutionRecorder();
-        if (replayer.strict(schedule, recorder).outcome() instanceof Outcome.Rejected rejected) {
+        if (replayer.strict(schedule, recorder).outcome() instanceof Outcome.Unsupported rejected) {
             seen.add("rejected: " + rejected.uncontrolled().what().split(", | \\(at ")[0]);
         }
         replayer.coordinator().world().port().refusals()
@@ -146,7 +146,7 @@ class ApplicationsTest {
         for (StepRecord step : recorder.record().steps()) {
             step.output().log().stream().filter(line -> line.level().equals("OUT")).map(LogLine::text)
                     .forEach(seen::add);
-            step.output().answers().forEach(response -> seen.add(response.text().replaceFirst(".*Answer", "answer ")));
+            step.output().replies().forEach(response -> seen.add(response.text().replaceFirst(".*Answer", "answer ")));
             if (step.output().uncaught() != null) {
                 seen.add("threw " + step.output().uncaught().exception().split(":")[0]);
             }

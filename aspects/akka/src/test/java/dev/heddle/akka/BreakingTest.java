@@ -22,7 +22,7 @@ class BreakingTest {
     void rejectionNamesTheCallerAndARemedy() {
         try (Rig rig = Rig.of("Breaking", "socket").run(Script.start().command("go"))) {
             assertRejected("n1" + SOCKET, rig);
-            assertTrue(((Outcome.Rejected) rig.outcome()).uncontrolled().remedy().contains("behind an interface"));
+            assertTrue(((Outcome.Unsupported) rig.outcome()).uncontrolled().remedy().contains("behind an interface"));
         }
     }
 

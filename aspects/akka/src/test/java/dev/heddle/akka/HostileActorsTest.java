@@ -98,7 +98,7 @@ class HostileActorsTest {
             a property has no name                        2   a property has no name; the first argument of always, neve
             a property has a strange name                 10  counter has list=[], count=2
             a ready made property is given twice          2   two properties are named 'no-dead-letters'; give each its
-            an optional property needs more time          2   the property 'no-progress' needs a longer recovery phase than th
+            an optional property needs more time          2   the property 'no-progress' needs a longer recovery phase
             a memory cannot be created                    2   the invariant p threw IllegalStateException: no memory (at
             a command has control characters              10  counter has list=[], count=2
             a command has odd values                      10  counter has list=[], count=2
@@ -106,7 +106,7 @@ class HostileActorsTest {
             a command calls itself                        2   a command for counter threw StackOverflowError (at Hostile
             a million clients                             0
             two billion commands                          0
-            a recovery phase of 1000 years                      2   recoversWithin must lie between 0 and 2^31 ms, was PT87600
+            a recovery phase of 1000 years                2   recoversWithin must lie between 0 and 2^31 ms, was PT87600
             a share of 5                                  2   the settle share must be above 0 and at most 1, was 5.0
             a negative weight                             2   the weight of crash must be 0 or more, was -1.0
             a weight that is no number                    2   the weight of crash must be 0 or more, was NaN

@@ -41,7 +41,7 @@ class ReuseTest {
                         target.preferences().weights()),
                 new Rng(seed));
         Outcome outcome = coordinator.run(seed, strategy, StepListener.NONE);
-        assertTrue(!(outcome instanceof Outcome.Rejected), outcome.toString());
+        assertTrue(!(outcome instanceof Outcome.Unsupported), outcome.toString());
         return coordinator.world().history().events() + "\n" + coordinator.world().history().responses();
     }
 

@@ -153,7 +153,7 @@ final class Rig implements AutoCloseable {
 
     /** Returns the target's uncontrolled behavior, or null. */
     String uncontrolled() {
-        return outcome instanceof Outcome.Rejected rejected ? rejected.uncontrolled().what() : null;
+        return outcome instanceof Outcome.Unsupported rejected ? rejected.uncontrolled().what() : null;
     }
 
     @Override

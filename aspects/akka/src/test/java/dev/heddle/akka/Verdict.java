@@ -3,7 +3,7 @@ package dev.heddle.akka;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Search;
 import dev.heddle.harness.fuzz.SearchOptions;
@@ -76,15 +76,15 @@ record Verdict(int exitCode, String report) {
                 Header.of(scenario, 1, 1).withTiming(target.preferences().timing()), invariants, run(target),
                 Strategies.all().get(0), settings, 3, Long.MAX_VALUE, 1, false));
         try {
-            var finds = search.run(() -> {}).finds();
+            var finds = search.run(() -> {}).failures();
             return finds.isEmpty() ? new Verdict(0, "") : of(finds.get(0), target);
         } catch (IllegalStateException crashed) {
             return new Verdict(crashed.getCause() instanceof HookError ? 2 : 1, crashed.getMessage());
         }
     }
 
-    private static Verdict of(Find find, Target target) throws Exception {
-        if (find.outcome() instanceof Outcome.Rejected rejected) {
+    private static Verdict of(FailingExecution find, Target target) throws Exception {
+        if (find.outcome() instanceof Outcome.Unsupported rejected) {
             return new Verdict(13, rejected.uncontrolled().what());
         } else if (find.outcome() instanceof Outcome.Faulty faulty) {
             return new Verdict(2, faulty.error().getMessage());

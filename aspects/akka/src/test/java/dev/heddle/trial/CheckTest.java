@@ -89,11 +89,11 @@ class CheckTest {
     @Test
     void aScheduleThatBelongsToNoScenarioIsReported(@TempDir Path corpus) throws IOException {
         scheduleOf("overflowing", corpus);
-        Heddle.settings().executions(5).corpus(corpus).fuzz(CheckTest::full);
+        Heddle.settings().executions(5).regressions(corpus).fuzz(CheckTest::full);
 
         scheduleOf("renamed", corpus);
         String message = assertThrows(RuntimeException.class,
-                () -> Heddle.settings().executions(5).corpus(corpus).fuzz(CheckTest::full)).getMessage();
+                () -> Heddle.settings().executions(5).regressions(corpus).fuzz(CheckTest::full)).getMessage();
         assertTrue(message.contains("renamed.schedule is never replayed"), message);
     }
 
@@ -106,7 +106,8 @@ class CheckTest {
         assertTrue(error.getMessage().startsWith("spills violated by glass: glass has drops=4"), error.getMessage());
         assertTrue(error.getMessage().contains("drops from 3 to 4"), error.getMessage());
         assertEquals(CheckTest.class.getName(), error.getStackTrace()[0].getClassName());
-        Path directory = Path.of("target", "heddle", CheckTest.class.getName() + ".throwsTheExplanationAtTheCallersLine");
+        Path directory =
+                Path.of("target", "heddle", CheckTest.class.getName() + ".throwsTheExplanationAtTheCallersLine");
         assertTrue(Files.exists(directory.resolve("minimized.schedule")), directory.toString());
     }
 

@@ -40,49 +40,49 @@ class HeddleTestTest {
     }
 
     static class Breaks {
-        @HeddleTest(bugs = "spills", corpus = "src/test/nowhere")
+        @HeddleTest(bugs = "spills", regressions = "src/test/nowhere")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
     }
 
     static class Taken {
-        @HeddleTest(bugs = "spills", corpus = "target/taken")
+        @HeddleTest(bugs = "spills", regressions = "target/taken")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
     }
 
     static class Nested {
-        @HeddleTest(executions = 1, corpus = "target/nested")
+        @HeddleTest(executions = 1, regressions = "target/nested")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
     }
 
     static class Kept {
-        @HeddleTest(executions = 1, corpus = "src/test/corpora/kept")
+        @HeddleTest(executions = 1, regressions = "src/test/corpora/kept")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
     }
 
     static class Mended {
-        @HeddleTest(executions = 1, corpus = "src/test/corpora/mended")
+        @HeddleTest(executions = 1, regressions = "src/test/corpora/mended")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
     }
 
     static class Stale {
-        @HeddleTest(executions = 1, corpus = "src/test/corpora/stale")
+        @HeddleTest(executions = 1, regressions = "src/test/corpora/stale")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
     }
 
     static class Malformed {
-        @HeddleTest(executions = 1, corpus = "src/test/corpora/malformed")
+        @HeddleTest(executions = 1, regressions = "src/test/corpora/malformed")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
@@ -117,7 +117,7 @@ class HeddleTestTest {
     }
 
     static class Hurries {
-        @HeddleTest(bugs = "hurries", corpus = "src/test/nowhere")
+        @HeddleTest(bugs = "hurries", regressions = "src/test/nowhere")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
@@ -125,14 +125,14 @@ class HeddleTestTest {
 
     static class Distant {
         @HeddleTest(bugs = "spills", latency = LatencyProfile.WAN,
-                corpus = "src/test/nowhere")
+                regressions = "src/test/nowhere")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
     }
 
     static class Later {
-        @HeddleTest(bugs = "spills", settings = "beginsAt=2028-02-29", corpus = "src/test/nowhere")
+        @HeddleTest(bugs = "spills", settings = "beginsAt=2028-02-29", regressions = "src/test/nowhere")
         Scenario neverSpills(Setup setup) {
             return new GlassScenario().glass(setup);
         }
@@ -221,7 +221,8 @@ class HeddleTestTest {
         assertEquals(schedule, Files.readAllLines(directory.resolve("minimized.schedule")));
         assertTrue(Files.readString(directory.resolve("minimized.trace")).contains("drops"));
 
-        assertHas(only(run(Breaks.class, Map.of("heddle.schedule", directory.resolve("minimized.schedule").toString()))),
+        assertHas(
+                only(run(Breaks.class, Map.of("heddle.schedule", directory.resolve("minimized.schedule").toString()))),
                 TestExecutionResult.Status.FAILED, "never-spills violated by glass", "minimized.schedule is replayed");
     }
 

@@ -1,7 +1,7 @@
 package dev.heddle.conformance;
 
 import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.fuzz.Search;
 import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.invariant.Invariant;
@@ -146,13 +146,14 @@ final class HeddleRunner implements AutoCloseable {
         }
 
         @Override
-        public void found(Find find, boolean last) {
+        public void found(FailingExecution find, boolean last) {
             stopped |= last;
             if (find.outcome() instanceof Outcome.Violated violated) {
                 boolean reported = violated.violation().invariant().equals(ReportedOutcome.NONE_YET);
                 counts.add(reported ? violated.violation().detail() : violated.violation().headline(), 1);
             } else {
-                counts.add((find.outcome() instanceof Outcome.Rejected ? "rejected: " : "error: ") + find.shape(), 1);
+                counts.add((find.outcome() instanceof Outcome.Unsupported ? "rejected: " : "error: ") + find.shape(),
+                        1);
             }
         }
 

@@ -28,7 +28,8 @@ public final class ExplanationFile {
                 Files.writeString(file, text);
             } else if (!Files.exists(file) || !Files.readAllLines(file).equals(text.lines().toList())) {
                 throw new AssertionError(
-                        "the explanation differs from " + file + ":\n" + text + "renew it and review the diff: " + RENEW);
+                        "the explanation differs from " + file + ":\n" + text + "renew it and review the diff: "
+                                + RENEW);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

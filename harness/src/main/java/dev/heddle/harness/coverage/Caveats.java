@@ -49,7 +49,7 @@ public record Caveats(Set<Remark> remarks) {
     }
 
     /** Returns the caveats shown with a failure, because it may not occur in the real system. */
-    public List<String> ofFind() {
+    public List<String> ofFailure() {
         return Topic.SUBSTITUTED.textsIn(remarks).stream()
                 .map(server -> "note: Heddle replaced " + server + "; the real server may behave differently").toList();
     }

@@ -50,7 +50,7 @@ public final class Deviations {
          *
          * @param shared true if other threads are known to touch the same memory
          */
-        boolean preempts(String place, boolean shared);
+        boolean preempts(String location, boolean shared);
 
         /**
          * May impair a packet. Returns the event that has the same effect when applied at the start of a replay, or
@@ -146,14 +146,14 @@ public final class Deviations {
     }
 
     /** Called before an operation; see {@link Preemptions#reach}. Returns true if a search preempts the code there. */
-    public boolean preempts(Endpoint owner, String place, boolean shared, BooleanSupplier canStop) {
+    public boolean preempts(Endpoint owner, String location, boolean shared, BooleanSupplier canStop) {
         if (chooser == null) {
             return false;
         }
-        int occurrence = owner.count(place);
-        boolean preempts = chooser.preempts(place, shared) && canStop.getAsBoolean();
+        int occurrence = owner.count(location);
+        boolean preempts = chooser.preempts(location, shared) && canStop.getAsBoolean();
         if (preempts) {
-            chosen.add(new Preempt(owner.name(), place, occurrence));
+            chosen.add(new Preempt(owner.name(), location, occurrence));
         }
         return preempts;
     }

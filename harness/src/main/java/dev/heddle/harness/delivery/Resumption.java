@@ -9,8 +9,8 @@ import dev.heddle.harness.world.Port;
  * passed to {@link Port#ready}.
  */
 public final class Resumption extends NamedTask {
-    /** @param place the source location at which the code was preempted */
-    public Resumption(Endpoint owner, String place) {
-        super(owner, TaskKind.RESUME_AT.label(place), false);
+    /** @param location the source location at which the code was preempted */
+    public Resumption(Endpoint owner, String location) {
+        super(owner, TaskKind.RESUME_AT.label(location), false);
     }
 }

@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
  * A preemption: the next time that an actor, one of its tasks or a thread reaches a source location, it pauses there
  * briefly while others run.
  *
- * @param place a source file and a line, such as {@code Cache.java:41}
+ * @param location a source file and a line, such as {@code Cache.java:41}
  * @param occurrence 1 for the next operation on that line, 2 for the one after it, and so on
  */
-public record Preempt(String owner, String place, int occurrence) implements Event.External, Action {
+public record Preempt(String owner, String location, int occurrence) implements Event.External, Action {
     public static final Verb VERB = new Verb("preempt n1/cache at Cache.java:41", Preempt::read);
 
     private static Preempt read(Form form, String rest) {
@@ -28,12 +28,12 @@ public record Preempt(String owner, String place, int occurrence) implements Eve
 
     @Override
     public String line() {
-        return "preempt " + owner + " at " + place + (occurrence == 1 ? "" : " #" + occurrence);
+        return "preempt " + owner + " at " + location + (occurrence == 1 ? "" : " #" + occurrence);
     }
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return owner + " will be preempted at " + place;
+        return owner + " will be preempted at " + location;
     }
 
     @Override
@@ -54,7 +54,7 @@ public record Preempt(String owner, String place, int occurrence) implements Eve
     public List<Event> milderForms() {
         return IntStream.of(occurrence - 1, occurrence / 2, 1).distinct()
                 .filter(earlier -> earlier >= 1 && earlier < occurrence)
-                .<Event>mapToObj(earlier -> new Preempt(owner, place, earlier))
+                .<Event>mapToObj(earlier -> new Preempt(owner, location, earlier))
                 .toList();
     }
 

@@ -100,8 +100,8 @@ public record NetworkFault(Impairment impairment, String from, String to, long a
     }
 
     /** Returns this fault for a different packet position. */
-    public NetworkFault atPacket(int place) {
-        return new NetworkFault(impairment, from, to, amount, place);
+    public NetworkFault atPacket(int location) {
+        return new NetworkFault(impairment, from, to, amount, location);
     }
 
     @Override

@@ -13,7 +13,7 @@ public interface ExecutionQueue {
      *
      * @param last true if no later execution is needed
      */
-    void found(Find find, boolean last);
+    void found(FailingExecution failing, boolean last);
 
     /** Stops handing out executions to this process. */
     void stop();

@@ -55,8 +55,8 @@ public final class LocalQueue implements ExecutionQueue {
     }
 
     @Override
-    public synchronized void found(Find find, boolean last) {
-        bound = last ? Math.min(bound, find.execution()) : bound;
+    public synchronized void found(FailingExecution failing, boolean last) {
+        bound = last ? Math.min(bound, failing.execution()) : bound;
     }
 
     @Override

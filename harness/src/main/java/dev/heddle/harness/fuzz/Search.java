@@ -19,8 +19,8 @@ import java.util.function.Supplier;
  * Runs executions 0, 1, 2, … on several workers until a violation is found or the budget is used up.
  *
  * <p>Execution <i>i</i> depends only on the seed, <i>i</i> and the options. The reported failure is the one with the
- * lowest <i>i</i>: workers take numbers in order and finish all executions below a failure. So the result does not depend
- * on the number of workers.
+ * lowest <i>i</i>: workers take numbers in order and finish all executions below a failure. So the result does not
+ * depend on the number of workers.
  */
 public final class Search {
     private final Supplier<Target> targets;
@@ -30,7 +30,7 @@ public final class Search {
     /** The highest execution number that a worker has taken, plus one. */
     private final AtomicLong upcoming = new AtomicLong();
     /** The failure with the lowest execution number, by its kind. */
-    private final Map<String, Find> finds = new HashMap<>();
+    private final Map<String, FailingExecution> failures = new HashMap<>();
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Function<Thread, ThreadSample> sampler;
     private Predicate<String> accepted = signature -> false;
@@ -73,7 +73,7 @@ public final class Search {
     public SearchResult run(Runnable tick) {
         startNanos = WallClock.nanos();
         pool.run(options.jobs(), this::work, tick);
-        return new SearchResult(finds(), tally());
+        return new SearchResult(failures(), tally());
     }
 
     private void work() {
@@ -91,12 +91,12 @@ public final class Search {
             if (!e.behavior().hangs()) {
                 throw e;
             }
-            Find find = worker.hung(e.behavior(), upcoming.get());
+            FailingExecution failing = worker.hung(e.behavior(), upcoming.get());
             if (worker.hasBegun()) {
-                found(find);
+                found(failing);
             } else {
                 // Opening the target hangs in this process. Other processes of the search may still succeed.
-                keep(find);
+                keep(failing);
                 queue.stop();
             }
         }
@@ -115,17 +115,17 @@ public final class Search {
     }
 
     /** Returns the earliest failure so far or, with keep-going, the earliest failure of each kind. */
-    public List<Find> finds() {
-        synchronized (finds) {
+    public List<FailingExecution> failures() {
+        synchronized (failures) {
             // Ignore finds after the first fatal failure, because they depend on the number of workers.
-            long last = finds.values().stream()
+            long last = failures.values().stream()
                     .filter(Search::ends)
-                    .mapToLong(Find::execution)
+                    .mapToLong(FailingExecution::execution)
                     .min()
                     .orElse(Long.MAX_VALUE);
-            return finds.values().stream()
-                    .filter(find -> find.execution() <= last)
-                    .sorted(Comparator.comparingLong(Find::execution))
+            return failures.values().stream()
+                    .filter(failing -> failing.execution() <= last)
+                    .sorted(Comparator.comparingLong(FailingExecution::execution))
                     .limit(options.keepGoing() ? Long.MAX_VALUE : 1)
                     .toList();
         }
@@ -137,21 +137,21 @@ public final class Search {
                 .lasting(WallClock.nanos() - startNanos);
     }
 
-    private void keep(Find find) {
-        synchronized (finds) {
-            finds.merge(options.kindOf(find), find, (a, b) -> a.execution() <= b.execution() ? a : b);
+    private void keep(FailingExecution failing) {
+        synchronized (failures) {
+            failures.merge(options.kindOf(failing), failing, (a, b) -> a.execution() <= b.execution() ? a : b);
         }
     }
 
-    private void found(Find find) {
-        if (ends(find) || !accepted.test(find.cause())) {
-            keep(find);
-            queue.found(find, !options.keepGoing() || ends(find));
+    private void found(FailingExecution failing) {
+        if (ends(failing) || !accepted.test(failing.cause())) {
+            keep(failing);
+            queue.found(failing, !options.keepGoing() || ends(failing));
         }
     }
 
     /** Returns true if a failure ends the search even with keep-going. */
-    private static boolean ends(Find find) {
-        return !(find.outcome() instanceof Outcome.Violated);
+    private static boolean ends(FailingExecution failing) {
+        return !(failing.outcome() instanceof Outcome.Violated);
     }
 }

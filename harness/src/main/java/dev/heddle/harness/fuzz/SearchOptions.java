@@ -32,13 +32,13 @@ public record SearchOptions(
     }
 
     /**
-     * Returns the kind of a failure. The search keeps one failure of each kind. Different bugs of a cluster often violate a
-     * property in the same way, so the kinds of fault count too if executions have a time limit. Such executions have
-     * only a few faults.
+     * Returns the kind of a failure. The search keeps one failure of each kind. Different bugs of a cluster often
+     * violate a property in the same way, so the kinds of fault count too if executions have a time limit. Such
+     * executions have only a few faults.
      */
-    public String kindOf(Find find) {
-        boolean byFaults = run.limits().timed() && find.outcome() instanceof Outcome.Violated violated
+    public String kindOf(FailingExecution failing) {
+        boolean byFaults = run.limits().timed() && failing.outcome() instanceof Outcome.Violated violated
                 && violated.violation().kind().isEmpty();
-        return byFaults ? find.shape() + " " + FailureSignature.faults(find.schedule()) : find.shape();
+        return byFaults ? failing.shape() + " " + FailureSignature.faults(failing.schedule()) : failing.shape();
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The result of a search.
  *
- * @param finds the failure with the lowest execution number for each shape, in the order of executions
+ * @param failures the failure with the lowest execution number for each shape, in the order of executions
  * @param tally the counts of all executions
  */
-public record SearchResult(List<Find> finds, Tally tally) {}
+public record SearchResult(List<FailingExecution> failures, Tally tally) {}

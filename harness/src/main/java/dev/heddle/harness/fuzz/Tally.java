@@ -6,22 +6,23 @@ package dev.heddle.harness.fuzz;
  * @param executions the number of executions that have started
  * @param deliveries the number of deliveries in the executions that are over
  * @param commands the number of clients' commands in these executions
- * @param answers the number of replies to clients in these executions
- * @param extent the simulated time of these executions, and the reasons why they ended
+ * @param replies the number of replies to clients in these executions
+ * @param statistics the simulated time of these executions, and the reasons why they ended
  * @param nanos the duration of the search; that of the longest part if several parts ran at the same time
  */
-public record Tally(long executions, long deliveries, long commands, long answers, Extent extent, long nanos) {
+public record Tally(long executions, long deliveries, long commands, long replies, SearchStatistics statistics,
+        long nanos) {
     /** An empty tally. */
-    public static final Tally NONE = new Tally(0, 0, 0, 0, Extent.NONE, 0);
+    public static final Tally NONE = new Tally(0, 0, 0, 0, SearchStatistics.NONE, 0);
 
     /** Returns the sum of both tallies. */
     public Tally plus(Tally other) {
         return new Tally(
                 executions + other.executions, deliveries + other.deliveries, commands + other.commands,
-                answers + other.answers, extent.plus(other.extent), Math.max(nanos, other.nanos));
+                replies + other.replies, statistics.plus(other.statistics), Math.max(nanos, other.nanos));
     }
 
     Tally lasting(long duration) {
-        return new Tally(executions, deliveries, commands, answers, extent, duration);
+        return new Tally(executions, deliveries, commands, replies, statistics, duration);
     }
 }

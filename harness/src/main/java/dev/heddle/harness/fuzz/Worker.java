@@ -31,7 +31,7 @@ final class Worker {
     }
 
     /** Runs executions until the supplier returns a negative number. */
-    void run(Target target, LongSupplier numbers, Consumer<Find> failures) {
+    void run(Target target, LongSupplier numbers, Consumer<FailingExecution> failures) {
         settings = options.settings().withWorkload(target.workload());
         try (Coordinator own = new Coordinator(target, target.invariants(options.invariants()), options.run())) {
             coordinator = own;
@@ -42,15 +42,16 @@ final class Worker {
         }
     }
 
-    private Optional<Find> execute(long number) {
+    private Optional<FailingExecution> execute(long number) {
         current = number;
-        tally = tally.plus(new Tally(1, 0, 0, 0, Extent.NONE, 0));
+        tally = tally.plus(new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0));
         Outcome outcome = run(new NumberedExecution(options.header().seed(), number));
-        Optional<Find> failure = outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(find(outcome));
+        Optional<FailingExecution> failure =
+                outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(find(outcome));
         List<ClientEvent> events = coordinator.world().clients();
         long replies = events.stream().filter(ClientEvent.Answered.class::isInstance).count();
         tally = tally.plus(new Tally(0, coordinator.world().deliveries(), events.size() - replies, replies,
-                Extent.ofLast(coordinator, failure.map(Find::cause).orElse("")), 0));
+                SearchStatistics.ofLast(coordinator, failure.map(FailingExecution::cause).orElse("")), 0));
         return failure;
     }
 
@@ -63,7 +64,7 @@ final class Worker {
     }
 
     /** Returns the current execution as a failure. Other threads may call this only while the worker hangs. */
-    private Find find(Outcome outcome) {
+    private FailingExecution find(Outcome outcome) {
         Header h = options.header();
         try {
             Header own =
@@ -71,13 +72,13 @@ final class Worker {
                             .withViolation(outcome instanceof Outcome.Violated v ? v.violation().shape() : "");
             Schedule schedule = new Schedule(own, coordinator.events());
             if (!(outcome instanceof Outcome.Violated violated)) {
-                return new Find(current, outcome, schedule);
+                return new FailingExecution(current, outcome, schedule);
             }
             String step = violated.liveness() ? "" : coordinator.lastStep();
             FailureSignature signature = FailureSignature.of(violated.violation(), step, schedule);
-            return new Find(current, outcome, schedule, signature.toString());
+            return new FailingExecution(current, outcome, schedule, signature.toString());
         } catch (HookError unwritable) {
-            return new Find(current, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
+            return new FailingExecution(current, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
         }
     }
 
@@ -87,9 +88,10 @@ final class Worker {
      *
      * @param upcoming the number that the failure gets if the worker hangs before its first execution
      */
-    Find hung(UncontrolledBehavior uncontrolled, long upcoming) {
-        Outcome outcome = new Outcome.Rejected(uncontrolled);
-        Find bare = new Find(hasBegun() ? current : upcoming, outcome, new Schedule(options.header(), List.of()));
+    FailingExecution hung(UncontrolledBehavior uncontrolled, long upcoming) {
+        Outcome outcome = new Outcome.Unsupported(uncontrolled);
+        FailingExecution bare = new FailingExecution(hasBegun() ? current : upcoming, outcome,
+                new Schedule(options.header(), List.of()));
         try {
             return hasBegun() ? HangGuard.call(() -> find(outcome), () -> 1) : bare;
         } catch (Exception unwritable) {

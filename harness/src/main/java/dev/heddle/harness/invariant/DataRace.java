@@ -46,7 +46,7 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
             return context == Context.HANDLER;
         }
 
-        String place() {
+        String location() {
             return stack.isEmpty() ? "?" : stack.get(0).getFileName() + ":" + stack.get(0).getLineNumber();
         }
     }
@@ -68,19 +68,19 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
     }
 
     /** Returns the source locations of the accesses, in a form that does not depend on which of them came first. */
-    public String places() {
-        return sides.stream().map(Side::place).sorted().distinct().collect(Collectors.joining("+"));
+    public String locations() {
+        return sides.stream().map(Side::location).sorted().distinct().collect(Collectors.joining("+"));
     }
 
     /** Returns the name that a user specifies to accept races on this memory. */
     public String id() {
-        return (memory.name.isEmpty() ? places() : memory.name).replaceAll("[,\\s]", "_");
+        return (memory.name.isEmpty() ? locations() : memory.name).replaceAll("[,\\s]", "_");
     }
 
     /** Returns a one-line description of the race. */
     public String description() {
         return "data race on " + memory.words + ": " + sides.stream()
-                .map(side -> words(side) + " at " + side.place())
+                .map(side -> words(side) + " at " + side.location())
                 .collect(Collectors.joining(", while "));
     }
 
@@ -105,6 +105,6 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
 
     /** Returns the race as an entry in the list of races that are not failures. */
     public Remark remark() {
-        return new Remark(Remark.Topic.RACE, memory.words + " at " + places().replace("+", " and "));
+        return new Remark(Remark.Topic.RACE, memory.words + " at " + locations().replace("+", " and "));
     }
 }

@@ -30,7 +30,9 @@ public interface Invariant {
         return false;
     }
 
-    /** Returns the time that a liveness property may take after faults stop, or null if it has the whole recovery phase. */
+    /**
+     * Returns the time that a liveness property may take after faults stop, or null if it has the whole recovery phase.
+     */
     default Duration within() {
         return null;
     }

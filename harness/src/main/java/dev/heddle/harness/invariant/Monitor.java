@@ -15,8 +15,8 @@ public interface Monitor {
     Violation afterStep(Cluster cluster, int acted);
 
     /**
-     * Returns true while a liveness property is not yet satisfied. The recovery phase stops early once all monitors return
-     * false.
+     * Returns true while a liveness property is not yet satisfied. The recovery phase stops early once all monitors
+     * return false.
      */
     default boolean awaits(Cluster cluster) {
         return false;

@@ -27,7 +27,7 @@ public final class UnreadableException extends RuntimeException {
                 current = current.getCause();
             } catch (Throwable failure) {
                 StableText.passOn(failure);
-                return standIn(current, failure);
+                return fake(current, failure);
             }
         }
         return thrown;
@@ -39,14 +39,14 @@ public final class UnreadableException extends RuntimeException {
         return getMessage();
     }
 
-    private static UnreadableException standIn(Throwable unreadable, Throwable failure) {
-        UnreadableException standIn = new UnreadableException(unreadable, failure);
+    private static UnreadableException fake(Throwable unreadable, Throwable failure) {
+        UnreadableException fake = new UnreadableException(unreadable, failure);
         try {
-            standIn.setStackTrace(failure.getStackTrace());
+            fake.setStackTrace(failure.getStackTrace());
         } catch (Throwable unreadableAsWell) {
             StableText.passOn(unreadableAsWell);
-            standIn.setStackTrace(new StackTraceElement[0]);
+            fake.setStackTrace(new StackTraceElement[0]);
         }
-        return standIn;
+        return fake;
     }
 }

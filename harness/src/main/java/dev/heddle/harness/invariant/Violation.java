@@ -88,12 +88,12 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
     }
 
     /** Returns true if the other violation has the same invariant and kind. */
-    public boolean sameShape(Violation other) {
-        return sameShape(other.shape());
+    public boolean sameSignature(Violation other) {
+        return sameSignature(other.shape());
     }
 
     /** Returns true if this violation matches the given {@link #shape}. */
-    public boolean sameShape(String other) {
+    public boolean sameSignature(String other) {
         return shape().equals(other) || covers(shape(), other) || covers(other, shape());
     }
 

@@ -57,15 +57,15 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
     /**
      * A source location in the application's code.
      *
-     * @param place the file and the line, such as {@code Cart.java:41}, or an empty string
+     * @param location the file and the line, such as {@code Cart.java:41}, or an empty string
      * @param callee the name of the method that the line called, or an empty string
      */
-    public record Site(String place, String callee) {
+    public record Site(String location, String callee) {
         public static final Site NONE = new Site("", "");
     }
 
-    public String place() {
-        return site.place;
+    public String location() {
+        return site.location;
     }
 
     /** Returns the value of a note whose clause is only a value. */

@@ -29,16 +29,16 @@ abstract class FirstByKey implements DeliveryPolicy {
     }
 
     private int first(World world) {
-        int place = 0;
+        int location = 0;
         int first = 0;
         long least = Long.MAX_VALUE;
         for (int c = 0; c < world.channelCount(); c++) {
             Channel channel = world.channel(c);
-            for (int i = 0; i < channel.choices(); i++, place++) {
+            for (int i = 0; i < channel.choices(); i++, location++) {
                 long key = key(channel.get(i));
                 if (key < least) {
                     least = key;
-                    first = place;
+                    first = location;
                 }
             }
         }

@@ -74,7 +74,7 @@ public final class Coordinator implements AutoCloseable {
         leftovers = null;
         try {
             if (!stopped()) {
-                return new Outcome.Rejected(world.uncontrolled());
+                return new Outcome.Unsupported(world.uncontrolled());
             }
             prepare(seed);
             world.log().record(listener.recordsLog());
@@ -197,7 +197,7 @@ public final class Coordinator implements AutoCloseable {
             listener.stepped(world.history().current(), world);
             Violation violation = world.uncontrolled() == null ? check() : null;
             if (world.uncontrolled() != null) {
-                return new Outcome.Rejected(world.uncontrolled());
+                return new Outcome.Unsupported(world.uncontrolled());
             }
             return violation == null ? null : new Outcome.Violated(violation);
         }
@@ -231,7 +231,7 @@ public final class Coordinator implements AutoCloseable {
         }
         Violation violation = strategy.missed() != null ? strategy.missed() : monitors.atEnd(fair);
         if (world.uncontrolled() != null) {
-            return new Outcome.Rejected(world.uncontrolled());
+            return new Outcome.Unsupported(world.uncontrolled());
         }
         return violation == null ? new Outcome.Passed() : new Outcome.Violated(violation, fair);
     }

@@ -25,11 +25,11 @@ public record Preferences(
      * The default fraction is low, because a recovery phase can take several times as long as the rest of the
      * execution.
      */
-    private static final double DEFAULT_SETTLE_SHARE = 0.1;
+    private static final double DEFAULT_RECOVERY_SHARE = 0.1;
 
     /** The defaults: all weights are drawn, and clocks are off by at most half a second. */
     public static final Preferences DEFAULT =
-            new Preferences(Timing.ASYNCHRONOUS, -1, Map.of(), Duration.ofMillis(500), DEFAULT_SETTLE_SHARE,
+            new Preferences(Timing.ASYNCHRONOUS, -1, Map.of(), Duration.ofMillis(500), DEFAULT_RECOVERY_SHARE,
                     Limits.DEFAULT, Duration.ZERO);
 
     public Preferences {

@@ -3,8 +3,8 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.schedule.Likeness;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class Replayer implements AutoCloseable {
             super("event " + event + ": unknown node '" + name + "' (known nodes: " + String.join(", ", known)
                     + "); the header's 'nodes' sets their number");
             this.event = event;
-            hint = Likeness.hint(name, known);
+            hint = Similarity.hint(name, known);
         }
 
         /** Returns the event's 1-based position in the schedule. */

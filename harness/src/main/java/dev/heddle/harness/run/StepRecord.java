@@ -27,10 +27,10 @@ public record StepRecord(
      * @param suspended true if the code has not returned, because it is waiting or preempted
      */
     public record Output(
-            List<Handover> sent, List<Answer> answers, List<LogLine> log, Uncaught uncaught, boolean suspended) {
+            List<Handover> sent, List<Answer> replies, List<LogLine> log, Uncaught uncaught, boolean suspended) {
         public Output {
             sent = List.copyOf(sent);
-            answers = List.copyOf(answers);
+            replies = List.copyOf(replies);
             log = List.copyOf(log);
         }
 
@@ -80,7 +80,7 @@ public record StepRecord(
 
     /** Returns a copy without the application's log, which may differ between runs. */
     public StepRecord withoutLog() {
-        Output silent = new Output(output.sent, output.answers, List.of(), output.uncaught, output.suspended);
+        Output silent = new Output(output.sent, output.replies, List.of(), output.uncaught, output.suspended);
         return new StepRecord(event, nanos, chosen, node, silent, cuts);
     }
 }

@@ -30,7 +30,7 @@ import java.util.Map;
 final class StepRecorder {
     private final Map<String, NodeState> states = new HashMap<>();
     private int sentBefore;
-    private int answersBefore;
+    private int repliesBefore;
     private long suspensionsBefore;
 
     /** Returns the record of the step that has just happened. */
@@ -48,13 +48,13 @@ final class StepRecorder {
                 .map(pending -> (Handover) pending.toEvent())
                 .toList();
         sentBefore += sent.size();
-        List<Answer> answers = history.responses().subList(answersBefore, history.responses().size()).stream()
+        List<Answer> replies = history.responses().subList(repliesBefore, history.responses().size()).stream()
                 .map(r -> new Answer(r.from().name(), r.client().name(), StableText.of(r.text())))
                 .toList();
-        answersBefore += answers.size();
+        repliesBefore += replies.size();
         boolean suspended = world.threads().suspensions() > suspensionsBefore;
         suspensionsBefore = world.threads().suspensions();
-        Output output = new Output(sent, answers, world.log().lines(), uncaught(world.cluster().failure()), suspended);
+        Output output = new Output(sent, replies, world.log().lines(), uncaught(world.cluster().failure()), suspended);
         long nanos = !byRule && action instanceof Intervention intervention ? intervention.nanos()
                 : world.simulated() ? world.nowNanos() - World.EPOCH_NANOS : Event.UNTIMED;
         return new StepRecord(event, nanos, !byRule, node, output, cuts(world));

@@ -64,8 +64,8 @@ public interface Target {
     }
 
     /**
-     * Returns the simulated time, in milliseconds, within which the target recovers after all faults have ended, or 0 if
-     * it makes no such claim. Some executions end with a recovery phase of this length.
+     * Returns the simulated time, in milliseconds, within which the target recovers after all faults have ended, or 0
+     * if it makes no such claim. Some executions end with a recovery phase of this length.
      */
     default int settleMillis() {
         return 0;

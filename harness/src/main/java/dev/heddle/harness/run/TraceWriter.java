@@ -49,8 +49,8 @@ public final class TraceWriter implements StepListener {
         }
         StepRecord.Output output = step.output();
         output.sent().forEach(delivery -> effects.add(sending(delivery)));
-        output.answers().forEach(answer -> effects.add(
-                "answer " + answer.from() + " -> " + answer.client() + " " + Escapes.escape(answer.text())));
+        output.replies().forEach(reply -> effects.add(
+                "answer " + reply.from() + " -> " + reply.client() + " " + Escapes.escape(reply.text())));
         output.log().forEach(line -> effects.add("log " + line.source() + " " + line.level() + " "
                 + Escapes.escape(line.text())));
         if (output.uncaught() != null) {

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The deadlines of the goals in one recovery phase. A goal meets its deadline if it holds at some moment before the deadline
- * while nothing is pending. All goals are checked again when the recovery phase is over.
+ * The deadlines of the goals in one recovery phase. A goal meets its deadline if it holds at some moment before the
+ * deadline while nothing is pending. All goals are checked again when the recovery phase is over.
  */
 final class Deadlines {
     private final List<Goal> goals;

@@ -5,8 +5,8 @@ import dev.heddle.harness.world.World;
 import java.time.Duration;
 
 /**
- * The length of an execution, from the moment at which the system is {@linkplain Readiness ready} until the recovery phase.
- * If there are several rounds, each has this length.
+ * The length of an execution, from the moment at which the system is {@linkplain Readiness ready} until the recovery
+ * phase. If there are several rounds, each has this length.
  *
  * @param deliveries the maximum number of deliveries
  * @param nanos the maximum simulated time, or {@link Long#MAX_VALUE} if only deliveries count

@@ -25,7 +25,7 @@ public sealed interface Outcome {
     record Diverged(Divergence divergence) implements Outcome {}
 
     /** The target did something that cannot be controlled. */
-    record Rejected(UncontrolledBehavior uncontrolled) implements Outcome {}
+    record Unsupported(UncontrolledBehavior uncontrolled) implements Outcome {}
 
     /** The scenario's own code threw an exception. */
     record Faulty(HookError error) implements Outcome {}
@@ -33,7 +33,7 @@ public sealed interface Outcome {
     /** Returns true if both outcomes have the same type and, for violations, the same failure signature. */
     default boolean sameAs(Outcome other) {
         if (this instanceof Violated mine && other instanceof Violated theirs) {
-            return mine.violation().sameShape(theirs.violation());
+            return mine.violation().sameSignature(theirs.violation());
         }
         return getClass() == other.getClass();
     }

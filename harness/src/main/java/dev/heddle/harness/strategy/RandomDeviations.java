@@ -256,15 +256,15 @@ public final class RandomDeviations implements Deviations.Chooser {
     }
 
     @Override
-    public boolean preempts(String place, boolean shared) {
+    public boolean preempts(String location, boolean shared) {
         drawMix();
         stop = Stop.PREEMPTED;
-        if (place.equals(Deviations.AFTER_SEND)) {
+        if (location.equals(Deviations.AFTER_SEND)) {
             return preemptsAfterSend(world.port().running().name());
         }
         boolean afterEffect = world.history().size() != created && world.history().createdInStep() > 0;
         created = world.history().size();
-        return preempts(place, afterEffect || shared ? 1 : UNSHARED_FACTOR);
+        return preempts(location, afterEffect || shared ? 1 : UNSHARED_FACTOR);
     }
 
     private boolean preemptsAfterSend(String sender) {

@@ -61,7 +61,7 @@ final class RandomStrategy implements Strategy {
             Move move = moves[drawn].move();
             action = moves[drawn].fault()
                     ? fault(move, counts[drawn], world)
-                    : move.at(world, place(move, counts[drawn], world), rng);
+                    : move.at(world, location(move, counts[drawn], world), rng);
             if (action == null) {
                 // The action is not possible after all, so another move is drawn.
                 chances[drawn] = 0;
@@ -93,7 +93,7 @@ final class RandomStrategy implements Strategy {
         }
     }
 
-    private int place(Move move, int count, World world) {
+    private int location(Move move, int count, World world) {
         return move == Moves.DELIVER ? order.message(world, count) : rng.nextInt(count);
     }
 

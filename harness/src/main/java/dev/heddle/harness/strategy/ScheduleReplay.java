@@ -121,7 +121,9 @@ public final class ScheduleReplay implements Strategy {
         return action;
     }
 
-    /** Returns true for commands, faults and the recovery phase, which a search begins only once the system is ready. */
+    /**
+     * Returns true for commands, faults and the recovery phase, which a search begins only once the system is ready.
+     */
     public static boolean needsReadiness(Event event) {
         return event instanceof Event.External
                 && !(event instanceof Boot || event instanceof ScaleOut.Reserve || event instanceof Preempt);
@@ -147,14 +149,14 @@ public final class ScheduleReplay implements Strategy {
 
     /** Returns the outcome of the replay: its divergence if there is one, otherwise the outcome of the execution. */
     public Outcome finish(Outcome execution, World world) {
-        if (!(execution instanceof Outcome.Rejected)) {
+        if (!(execution instanceof Outcome.Unsupported)) {
             confirm();
         }
         Preempt missed = world.preemptions().unreached();
         if (divergence == null && missed != null && execution instanceof Outcome.Passed) {
-            int place = events.stream().map(At::plain).toList().indexOf(missed) + 1;
-            if (place <= exact) {
-                divergence = new Divergence(place, events.get(place - 1).line(), missed.owner()
+            int location = events.stream().map(At::plain).toList().indexOf(missed) + 1;
+            if (location <= exact) {
+                divergence = new Divergence(location, events.get(location - 1).line(), missed.owner()
                         + " did not get to that line; if the source has changed, correct the line number", List.of());
             }
         }

@@ -25,8 +25,8 @@ public final class WithEnd implements Strategy {
     }
 
     /**
-     * Ends an execution at its limits or, with probability {@code share}, begins a recovery phase at a random point before
-     * the limits.
+     * Ends an execution at its limits or, with probability {@code share}, begins a recovery phase at a random point
+     * before the limits.
      *
      * @param rng a separate generator, so that the strategy's choices are unaffected
      * @param settleMillis the length of the recovery phase; 0 for none

@@ -115,8 +115,8 @@ public final class WithRounds implements Strategy {
         }
 
         @Override
-        public boolean serves(String answer) {
-            return workload.serves(answer);
+        public boolean serves(String reply) {
+            return workload.serves(reply);
         }
     }
 }

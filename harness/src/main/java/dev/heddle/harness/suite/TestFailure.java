@@ -19,11 +19,11 @@ import java.util.stream.Stream;
  *
  * @param type the simple name of the exception's class
  * @param message the exception's message on one line, or an empty string
- * @param place the innermost line of the user's code, or an empty string
+ * @param location the innermost line of the user's code, or an empty string
  * @param stack the top of the stack trace, without Heddle's frames
  * @param causes the exception's causes, one per line, each with its source location
  */
-public record TestFailure(String type, String message, String place, List<String> stack, List<String> causes) {
+public record TestFailure(String type, String message, String location, List<String> stack, List<String> causes) {
     /** The id of the invariant that a failed test violates. */
     public static final String INVARIANT = "test-passes";
 
@@ -43,27 +43,29 @@ public record TestFailure(String type, String message, String place, List<String
      * Describes an exception.
      *
      * @param thrown null if the framework reported no exception
-     * @param places returns the innermost line of the user's code in a stack, or an empty string
+     * @param locations returns the innermost line of the user's code in a stack, or an empty string
      */
-    public static TestFailure of(Throwable thrown, Function<StackTraceElement[], String> places) {
+    public static TestFailure of(Throwable thrown, Function<StackTraceElement[], String> locations) {
         if (thrown == null) {
             return new TestFailure("failure", "", "", List.of(), List.of());
         } else if (thrown instanceof DataRace.DataRaceError error) {
             DataRace race = error.race();
-            return new TestFailure(DataRace.INVARIANT, race.description(), race.places(), race.details(), List.of());
+            return new TestFailure(DataRace.INVARIANT, race.description(), race.locations(), race.details(), List.of());
         }
         List<Throwable> chain = CauseChain.distinct(thrown);
-        Function<Throwable, String> placeOf = one -> places.apply(one.getStackTrace());
+        Function<Throwable, String> locationOf = one -> locations.apply(one.getStackTrace());
         Throwable top = chain.get(0);
         return new TestFailure(top.getClass().getSimpleName(), message(top),
-                chain.stream().map(placeOf).filter(place -> !place.isEmpty()).findFirst().orElse(""), frames(top),
+                chain.stream().map(locationOf).filter(location -> !location.isEmpty()).findFirst().orElse(""),
+                frames(top),
                 chain.stream().skip(1).map(cause -> "caused by "
-                        + text(cause.getClass().getSimpleName(), message(cause)) + at(placeOf.apply(cause))).toList());
+                        + text(cause.getClass().getSimpleName(), message(cause)) + at(locationOf.apply(cause)))
+                        .toList());
     }
 
     /** Describes a test that exceeded a limit, as a livelock does. */
-    static TestFailure ofExcess(UncontrolledBehavior excess, Function<StackTraceElement[], String> places) {
-        return new TestFailure(LIVELOCK, excess.what(), places.apply(excess.culprit().getStackTrace()),
+    static TestFailure ofExcess(UncontrolledBehavior excess, Function<StackTraceElement[], String> locations) {
+        return new TestFailure(LIVELOCK, excess.what(), locations.apply(excess.culprit().getStackTrace()),
                 frames(excess.culprit()), List.of());
     }
 
@@ -93,8 +95,8 @@ public record TestFailure(String type, String message, String place, List<String
         return message.isEmpty() ? type : type + ": " + message;
     }
 
-    private static String at(String place) {
-        return place.isEmpty() ? "" : " (at " + place + ")";
+    private static String at(String location) {
+        return location.isEmpty() ? "" : " (at " + location + ")";
     }
 
     /** Returns the type and the message, followed by a line for each cause, or by the stacks of a race. */
@@ -109,8 +111,8 @@ public record TestFailure(String type, String message, String place, List<String
 
     /** Returns the failure as a violation. Failures of the same type at the same line have the same signature. */
     public Violation violation() {
-        return new Violation(INVARIANT, List.of(), place.isEmpty() ? type : type + "@" + place,
-                text(type, message) + at(isRace() ? "" : place)
+        return new Violation(INVARIANT, List.of(), location.isEmpty() ? type : type + "@" + location,
+                text(type, message) + at(isRace() ? "" : location)
                         + causes.stream().map(", "::concat).collect(Collectors.joining()))
                 .with(isRace() ? Evidence.NONE : evidence());
     }
@@ -122,9 +124,9 @@ public record TestFailure(String type, String message, String place, List<String
                 .map(quoted -> quoted.group(1)).toList(), -1);
     }
 
-    /** Returns true if a frame is the failure's {@link #place}. */
+    /** Returns true if a frame is the failure's {@link #location}. */
     public boolean isAt(StackTraceElement frame) {
-        return place.equals(frame.getFileName() + ":" + frame.getLineNumber());
+        return location.equals(frame.getFileName() + ":" + frame.getLineNumber());
     }
 
     /** Returns true if the test passed its own assertions, but had a data race. */

@@ -78,7 +78,7 @@ public final class TestProgram {
     }
 
     /** Returns the innermost line of the user's code in a stack, as {@code RoomsTest.java:38}, or an empty string. */
-    public String place(StackTraceElement[] stack) {
+    public String location(StackTraceElement[] stack) {
         return Stream.of(stack)
                 .filter(frame -> frame.getLineNumber() > 0 && application.test(frame.getClassName()))
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
@@ -106,8 +106,8 @@ public final class TestProgram {
     /** Returns the description of a test's failure. */
     public TestFailure failure(TestResult result) {
         return result.uncontrolled() == null
-                ? TestFailure.of(result.thrown(), this::place)
-                : TestFailure.ofExcess(result.uncontrolled(), this::place);
+                ? TestFailure.of(result.thrown(), this::location)
+                : TestFailure.ofExcess(result.uncontrolled(), this::location);
     }
 
     /** Returns the invariant that a test does not fail. */

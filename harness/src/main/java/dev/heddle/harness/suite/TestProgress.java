@@ -101,7 +101,8 @@ public final class TestProgress {
     /** Returns the framework's result, unless the simulation detected a blocked call, a hang, an exit or a race. */
     private TestResult revised(TestResult.Status status, Throwable thrown) {
         if (uncontrolled != null) {
-            return new TestResult(uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.REJECTED,
+            return new TestResult(
+                    uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.UNSUPPORTED,
                     uncontrolled.culprit(), uncontrolled);
         } else if (fatal != null) {
             return new TestResult(TestResult.Status.FAILED, fatal, null);

@@ -11,6 +11,6 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 public record TestResult(Status status, Throwable thrown, UncontrolledBehavior uncontrolled) {
     /** The ways in which a test can end. If a test reports two results, the one that is declared later here wins. */
     public enum Status {
-        SKIPPED, PASSED, FAILED, REJECTED
+        SKIPPED, PASSED, FAILED, UNSUPPORTED
     }
 }

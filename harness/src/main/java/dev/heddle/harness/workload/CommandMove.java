@@ -88,8 +88,8 @@ public final class CommandMove extends Move {
     private Node serving(String client, World world) {
         List<ClientEvent> events = world.clients();
         for (; read < events.size(); read++) {
-            if (events.get(read) instanceof ClientEvent.Answered answer && workload.serves(answer.text())) {
-                serving.put(answer.client(), answer.node());
+            if (events.get(read) instanceof ClientEvent.Answered reply && workload.serves(reply.text())) {
+                serving.put(reply.client(), reply.node());
             }
         }
         Integer index = serving.get(client);

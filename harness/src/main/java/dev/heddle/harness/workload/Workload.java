@@ -53,7 +53,7 @@ public interface Workload {
     }
 
     /** Returns true if clients prefer to return to a node that sent this reply, such as a leader. */
-    default boolean serves(String answer) {
+    default boolean serves(String reply) {
         return false;
     }
 }

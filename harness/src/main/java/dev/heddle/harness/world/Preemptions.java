@@ -76,7 +76,7 @@ public final class Preemptions {
         CONFLICTING
     }
 
-    private record Place(Endpoint owner, String place) {}
+    private record Place(Endpoint owner, String location) {}
 
     private static final class Planned {
         final Preempt event;
@@ -122,12 +122,12 @@ public final class Preemptions {
     void plan(Preempt event) {
         Planned added = new Planned(event);
         planned.add(added);
-        plannedAt.computeIfAbsent(event.place(), place -> new ArrayList<>()).add(added);
+        plannedAt.computeIfAbsent(event.location(), location -> new ArrayList<>()).add(added);
     }
 
     /**
-     * Called before a step. A search may preempt only a plain delivery outside the recovery phase, because a schedule can
-     * list a preemption only there.
+     * Called before a step. A search may preempt only a plain delivery outside the recovery phase, because a schedule
+     * can list a preemption only there.
      */
     void nextStep(Action action) {
         if (!reached.isEmpty()) {
@@ -151,31 +151,32 @@ public final class Preemptions {
      *
      * @param canStop returns false if the code is in a state in which it cannot be preempted; it may be slow
      */
-    public boolean reach(Endpoint owner, String place, Sharing sharing, BooleanSupplier canStop) {
+    public boolean reach(Endpoint owner, String location, Sharing sharing, BooleanSupplier canStop) {
         if (owner.isOnServer()) {
             return false;
-        } else if (world.deviations().preempts(owner, place, sharing != Sharing.NONE, canStop)) {
+        } else if (world.deviations().preempts(owner, location, sharing != Sharing.NONE, canStop)) {
             return true;
-        } else if (isPlanned(owner, place)) {
+        } else if (isPlanned(owner, location)) {
             return canStop.getAsBoolean();
         } else if (left + aimedLeft == 0 || beforeNanos < 0) {
             return false;
         }
-        int occurrence = reached.merge(new Place(owner, place), 1, Integer::sum);
+        int occurrence = reached.merge(new Place(owner, location), 1, Integer::sum);
         boolean aimed = sharing == Sharing.CONFLICTING && aimedLeft > 0;
-        double probability = aimed ? aimedChance(place) : sharing == Sharing.NONE ? chance * UNSHARED_FACTOR : chance;
+        double probability =
+                aimed ? aimedChance(location) : sharing == Sharing.NONE ? chance * UNSHARED_FACTOR : chance;
         if (!aimed && left == 0 || !rng.chance(probability * FEW_OPERATIONS / Math.max(FEW_OPERATIONS, occurrence))
                 || !world.model().hasWorkSoon()) {
             return false;
         }
-        Preempt preempt = new Preempt(owner.name(), place, occurrence);
+        Preempt preempt = new Preempt(owner.name(), location, occurrence);
         Action event = world.model().between(beforeNanos, world.nowNanos(), preempt);
         if (event == null || !canStop.getAsBoolean()) {
             return false;
         }
         if (aimed) {
             aimedLeft--;
-            aimedAt.merge(place, 1, Integer::sum);
+            aimedAt.merge(location, 1, Integer::sum);
         } else {
             left--;
         }
@@ -183,14 +184,14 @@ public final class Preemptions {
         return true;
     }
 
-    private double aimedChance(String place) {
+    private double aimedChance(String location) {
         aimedChance = aimedChance == 0 ? AIMED_CHANCE.next(rng) : aimedChance;
-        return aimedChance / (1 << aimedAt.getOrDefault(place, 0));
+        return aimedChance / (1 << aimedAt.getOrDefault(location, 0));
     }
 
-    private boolean isPlanned(Endpoint owner, String place) {
+    private boolean isPlanned(Endpoint owner, String location) {
         boolean due = false;
-        List<Planned> here = plannedAt.getOrDefault(place, List.of());
+        List<Planned> here = plannedAt.getOrDefault(location, List.of());
         for (int i = here.size() - 1; i >= 0; i--) {
             Planned next = here.get(i);
             if (next.event.owner().equals(owner.name()) && --next.occurrencesLeft == 0) {

@@ -64,9 +64,9 @@ class SearchOfBrokenTargetTest {
         for (int jobs : new int[] {2, 4}) {
             assertEquals(expected, bytes(setup.goingOn().jobs(jobs).run()));
         }
-        List<Find> finds = setup.goingOn().run().finds();
-        Find last = finds.get(finds.size() - 1);
-        assertEquals("it slept", assertInstanceOf(Outcome.Rejected.class, last.outcome()).uncontrolled().what());
+        List<FailingExecution> finds = setup.goingOn().run().failures();
+        FailingExecution last = finds.get(finds.size() - 1);
+        assertEquals("it slept", assertInstanceOf(Outcome.Unsupported.class, last.outcome()).uncontrolled().what());
         assertEquals("", last.schedule().header().violation());
     }
 
@@ -88,10 +88,10 @@ class SearchOfBrokenTargetTest {
                 cpu.addAndGet(LIMIT_NANOS);
             }
         });
-        Find find = result.finds().get(0);
+        FailingExecution find = result.failures().get(0);
         assertEquals(0, find.execution());
         assertEquals(2, find.schedule().events().size(), "it ends with the event that hangs");
-        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Rejected.class, find.outcome()).uncontrolled();
+        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Unsupported.class, find.outcome()).uncontrolled();
         assertTrue(Stream.of(uncontrolled.culprit().getStackTrace()).anyMatch(f -> f.getMethodName().equals("await")));
         assertTrue(uncontrolled.hangs());
         assertTrue(hanging.get().isAlive());
@@ -122,12 +122,12 @@ class SearchOfBrokenTargetTest {
         Search search = search(() -> target, options,
                 thread -> thread == hanging.get() ? cpu.addAndGet(LIMIT_NANOS) : 0);
         SearchResult result = search.run(() -> {
-            if (!search.finds().isEmpty()) {
+            if (!search.failures().isEmpty()) {
                 noticed.countDown();
             }
         });
-        assertInstanceOf(Outcome.Violated.class, result.finds().get(0).outcome());
-        assertEquals(List.of(0L), result.finds().stream().map(Find::execution).toList());
+        assertInstanceOf(Outcome.Violated.class, result.failures().get(0).outcome());
+        assertEquals(List.of(0L), result.failures().stream().map(FailingExecution::execution).toList());
         release.countDown();
         hanging.get().join();
     }
@@ -148,9 +148,9 @@ class SearchOfBrokenTargetTest {
                 cpu.addAndGet(3 * LIMIT_NANOS);
             }
         });
-        Find find = result.finds().get(0);
+        FailingExecution find = result.failures().get(0);
         assertEquals(0, find.schedule().events().size());
-        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Rejected.class, find.outcome()).uncontrolled();
+        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Unsupported.class, find.outcome()).uncontrolled();
         long seconds = 3 * LIMIT_NANOS / 1_000_000_000L;
         assertEquals("the target has been starting for " + seconds + " s", uncontrolled.what());
         release.countDown();
@@ -165,7 +165,7 @@ class SearchOfBrokenTargetTest {
             }
         });
         SearchSetup setup = SearchSetup.of(Bug.NONE, 500).with(target);
-        Find find = setup.run().finds().get(0);
+        FailingExecution find = setup.run().failures().get(0);
         HookError error = assertInstanceOf(Outcome.Faulty.class, find.outcome()).error();
         assertTrue(error.getMessage().matches("props threw java.lang.IllegalStateException: mine"
                 + " \\(at dev.heddle.*SearchOfBrokenTargetTest.java:\\d+\\)\\)"), error.getMessage());

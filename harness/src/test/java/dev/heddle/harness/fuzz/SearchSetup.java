@@ -70,7 +70,7 @@ record SearchSetup(
 
     /** Returns the failures in serialized form, for comparison. */
     static List<String> bytes(SearchResult result) {
-        return result.finds().stream()
+        return result.failures().stream()
                 .map(f -> f.execution() + " " + f.shape() + "\n" + ScheduleFormat.write(f.schedule()))
                 .toList();
     }

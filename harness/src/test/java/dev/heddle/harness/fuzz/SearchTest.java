@@ -28,7 +28,7 @@ class SearchTest {
     void anyNumberOfJobsFindsTheSameBytes(long seed) {
         SearchSetup setup = SearchSetup.of(Bug.VOTES_TWICE, 5000).seed(seed);
         SearchResult one = setup.run();
-        assertEquals(1, one.finds().size());
+        assertEquals(1, one.failures().size());
         assertEquals(bytes(one), bytes(setup.jobs(2).run()));
         assertEquals(bytes(one), bytes(setup.jobs(4).run()));
     }
@@ -46,7 +46,7 @@ class SearchTest {
         });
         SearchSetup setup = SearchSetup.of(Bug.NONE, 1500).with(rare).strategy(strategy).goingOn();
         SearchResult one = setup.run();
-        assertEquals(2, one.finds().size());
+        assertEquals(2, one.failures().size());
         for (int jobs : new int[] {2, 3}) {
             SearchResult several = setup.jobs(jobs).run();
             assertEquals(bytes(one), bytes(several));
@@ -85,17 +85,17 @@ class SearchTest {
         });
         Search search = SearchSetup.of(Bug.NONE, 100).with(target).jobs(2).search();
         SearchResult result = search.run(() -> {
-            if (!search.finds().isEmpty()) {
+            if (!search.failures().isEmpty()) {
                 otherFound.countDown();
             }
         });
-        assertEquals(List.of(0L), result.finds().stream().map(Find::execution).toList());
+        assertEquals(List.of(0L), result.failures().stream().map(FailingExecution::execution).toList());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"VOTES_TWICE", "FORGETS"})
     void findsReplay(Bug bug) {
-        Find find = SearchSetup.of(bug, 5000).run().finds().get(0);
+        FailingExecution find = SearchSetup.of(bug, 5000).run().failures().get(0);
         ToyTarget target = ToyTarget.of(3, bug);
         try (Replayer replayer =
                 new Replayer(target, target.invariants(), find.schedule().header())) {
@@ -107,7 +107,7 @@ class SearchTest {
     @Test
     void withoutABugThereIsNothingToFind() {
         SearchResult result = SearchSetup.of(Bug.NONE, 300).jobs(2).run();
-        assertEquals(List.of(), result.finds());
+        assertEquals(List.of(), result.failures());
         assertEquals(300, result.tally().executions());
         assertTrue(result.tally().deliveries() > 300);
     }
@@ -119,14 +119,14 @@ class SearchTest {
         LocalQueue queue = new LocalQueue(new LocalQueue.Range(0, 1, Long.MAX_VALUE), options.timeNanos(), now::get);
         Search search = new Search(() -> ToyTarget.of(3, Bug.NONE), options, queue);
         SearchResult result = search.run(() -> now.addAndGet(60));
-        assertEquals(List.of(), result.finds());
+        assertEquals(List.of(), result.failures());
         assertTrue(now.get() > 100);
     }
 
     @Test
     void stopEndsTheSearch() {
         Search search = SearchSetup.of(Bug.NONE, Long.MAX_VALUE).jobs(2).search();
-        assertEquals(List.of(), search.run(search::stop).finds());
+        assertEquals(List.of(), search.run(search::stop).failures());
     }
 
     @Test
@@ -150,7 +150,7 @@ class SearchTest {
         assertEquals(200, one.tally().executions());
         assertEquals(
                 List.of("nothing-thrown IllegalStateException", "one-leader"),
-                one.finds().stream().map(Find::shape).sorted().toList());
+                one.failures().stream().map(FailingExecution::shape).sorted().toList());
         assertEquals(bytes(one), bytes(setup.jobs(4).run()));
     }
 

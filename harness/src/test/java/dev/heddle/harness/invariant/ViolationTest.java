@@ -13,7 +13,7 @@ class ViolationTest {
     void shapeIgnoresNodesAndDetail() {
         Violation one = Violation.of("election-safety", List.of("n1", "n2"), "term 3");
         Violation two = Violation.of("election-safety", List.of("n3", "n1"), "term 9");
-        assertTrue(one.sameShape(two));
+        assertTrue(one.sameSignature(two));
         assertEquals("election-safety", one.shape());
     }
 
@@ -21,7 +21,7 @@ class ViolationTest {
     void differentKindsHaveDifferentShapes() {
         Violation one = new Violation("no-uncaught-exception", List.of("n1"), "NPE at A.b", "");
         Violation two = new Violation("no-uncaught-exception", List.of("n1"), "NPE at A.c", "");
-        assertFalse(one.sameShape(two));
+        assertFalse(one.sameSignature(two));
         assertEquals("no-uncaught-exception NPE at A.b", one.shape());
     }
 

@@ -135,7 +135,7 @@ class CoordinatorTest {
         });
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), FIFO)) {
             Outcome outcome = coordinator.run(1, random(target, NetworkKind.FIFO, 1), StepListener.NONE);
-            assertSame(uncontrolled, assertInstanceOf(Outcome.Rejected.class, outcome).uncontrolled());
+            assertSame(uncontrolled, assertInstanceOf(Outcome.Unsupported.class, outcome).uncontrolled());
             assertEquals("boot n1\nboot n2\n", Script.lines(coordinator.world().history().events()));
         }
     }

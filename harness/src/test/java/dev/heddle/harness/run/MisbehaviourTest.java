@@ -50,7 +50,7 @@ class MisbehaviourTest {
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), FIFO)) {
             Outcome outcome =
                     coordinator.run(1, ScheduleReplay.lenient(Script.events("boot n1\nboot n2\n")), StepListener.NONE);
-            String what = assertInstanceOf(Outcome.Rejected.class, outcome).uncontrolled().what();
+            String what = assertInstanceOf(Outcome.Unsupported.class, outcome).uncontrolled().what();
             assertTrue(what.contains("200000 messages, timers and tasks; the last one is again"), what);
             assertEquals(List.of(new Boot("n1")), coordinator.world().history().events());
         }
@@ -115,7 +115,7 @@ class MisbehaviourTest {
         try (Coordinator coordinator = new Coordinator(ToyTarget.of(1, Bug.NONE), List.of(impatient), FIFO)) {
             running[0] = coordinator;
             ScheduleReplay boot = ScheduleReplay.lenient(Script.events("boot n1\n"));
-            assertEquals(new Outcome.Rejected(uncontrolled), coordinator.run(1, boot, StepListener.NONE));
+            assertEquals(new Outcome.Unsupported(uncontrolled), coordinator.run(1, boot, StepListener.NONE));
         }
     }
 

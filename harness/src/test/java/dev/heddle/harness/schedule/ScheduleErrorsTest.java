@@ -176,6 +176,7 @@ class ScheduleErrorsTest {
 
     @Test
     void missingFile(@TempDir Path directory) {
-        assertThrows(NoSuchFileException.class, () -> ScheduleFormat.read(directory.resolve("none"), Faults.VOCABULARY));
+        assertThrows(NoSuchFileException.class,
+                () -> ScheduleFormat.read(directory.resolve("none"), Faults.VOCABULARY));
     }
 }

@@ -71,7 +71,7 @@ enum BuiltInInvariant implements Invariant {
     }
 
     private Violation check(DataRace race) {
-        return race == null ? null : new Violation(id, List.of(race.node()), race.places(),
+        return race == null ? null : new Violation(id, List.of(race.node()), race.locations(),
                 new Violation.Description(race.description(), String.join("\n", race.details()), Evidence.NONE));
     }
 }

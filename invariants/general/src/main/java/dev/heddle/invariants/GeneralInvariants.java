@@ -61,7 +61,7 @@ public final class GeneralInvariants {
 
     /** Returns {@code no-progress} in a stricter form: a probe does not replace the replies to the other commands. */
     public static Invariant eachCommandAnswered() {
-        return new NoProgress(answer -> true, true);
+        return new NoProgress(reply -> true, true);
     }
 
     /**

@@ -27,13 +27,13 @@ class NoUncaughtExceptionTest {
         Violation violation = thrown(at(new IllegalStateException("nextIndex is 5"),
                 "java.util.Objects.requireNonNull", "akka.actor.ActorCell.invoke",
                 "org.apache.pekko.actor.ActorCell.invoke",
-                "dev.heddle.harness.disk.NodeDisk.write", "dev.heddle.raft.quorum.Progress.check",
+                "dev.heddle.harness.disk.NodeDisk.write", "dev.heddle.raft.Progress.check",
                 "dev.heddle.raft.Raft.receive"));
         assertEquals("no-uncaught-exception", violation.invariant());
         assertEquals(List.of("n2"), violation.nodes());
-        assertEquals("java.lang.IllegalStateException@dev.heddle.raft.quorum.Progress.check", violation.kind());
+        assertEquals("java.lang.IllegalStateException@dev.heddle.raft.Progress.check", violation.kind());
         assertEquals(
-                "n2/worker threw java.lang.IllegalStateException: nextIndex is 5 in dev.heddle.raft.quorum.Progress.check",
+                "n2/worker threw java.lang.IllegalStateException: nextIndex is 5 in dev.heddle.raft.Progress.check",
                 violation.detail());
     }
 
@@ -122,7 +122,7 @@ class NoUncaughtExceptionTest {
     void failedClassInitializationGivesOneViolationForAllUses() {
         Throwable later = at(new NoClassDefFoundError("Could not initialize class app.Settings"), "app.Server.on");
         later.initCause(new ExceptionInInitializerError("Exception java.lang.ArithmeticException"));
-        assertTrue(thrown(later).sameShape(thrown(at(new ExceptionInInitializerError("x"), "app.Server.on"))));
+        assertTrue(thrown(later).sameSignature(thrown(at(new ExceptionInInitializerError("x"), "app.Server.on"))));
     }
 
     @Test
@@ -139,10 +139,10 @@ class NoUncaughtExceptionTest {
         Violation whole = thrown(at(new NullPointerException(), "app.Server.on"));
         Violation other = thrown(at(new ArithmeticException(), "app.Server.on"));
         assertEquals("n2/worker threw java.lang.NullPointerException (without its stack)", bare.detail());
-        assertTrue(bare.sameShape(whole) && whole.sameShape(bare) && bare.sameShape(bare));
-        assertTrue(bare.sameShape(thrown(at(new NullPointerException(), "akka.actor.ActorCell.invoke"))));
-        assertFalse(bare.sameShape(other) || other.sameShape(bare));
-        assertFalse(whole.sameShape(thrown(at(new NullPointerException(), "app.Server.off"))));
+        assertTrue(bare.sameSignature(whole) && whole.sameSignature(bare) && bare.sameSignature(bare));
+        assertTrue(bare.sameSignature(thrown(at(new NullPointerException(), "akka.actor.ActorCell.invoke"))));
+        assertFalse(bare.sameSignature(other) || other.sameSignature(bare));
+        assertFalse(whole.sameSignature(thrown(at(new NullPointerException(), "app.Server.off"))));
     }
 
     @Test

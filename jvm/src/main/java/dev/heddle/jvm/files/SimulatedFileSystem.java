@@ -243,15 +243,15 @@ public final class SimulatedFileSystem {
 
     /** Atomically removes one of a file's names and adds another. Either name may be null. */
     private void changeNames(Location from, Location to, Inode inode) {
-        List<Location> places = Stream.of(from, to).filter(Objects::nonNull).toList();
+        List<Location> locations = Stream.of(from, to).filter(Objects::nonNull).toList();
         List<Inode> concerned = new ArrayList<>(List.of(inode));
-        for (Location place : places) {
-            concerned.add(place.directory());
-            place.directory().set(place.name(), place == to ? inode : null);
-            place.directory().modifiedNanos = host.clock.getAsLong();
-            place.directory().tellWatchers(
-                    place == to ? StandardWatchEventKinds.ENTRY_CREATE : StandardWatchEventKinds.ENTRY_DELETE,
-                    place.name());
+        for (Location location : locations) {
+            concerned.add(location.directory());
+            location.directory().set(location.name(), location == to ? inode : null);
+            location.directory().modifiedNanos = host.clock.getAsLong();
+            location.directory().tellWatchers(
+                    location == to ? StandardWatchEventKinds.ENTRY_CREATE : StandardWatchEventKinds.ENTRY_DELETE,
+                    location.name());
         }
         if (inode instanceof Directory directory && to == null) {
             directory.tellWatchers(StandardWatchEventKinds.ENTRY_DELETE, ".");

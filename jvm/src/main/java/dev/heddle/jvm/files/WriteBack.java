@@ -32,8 +32,8 @@ final class WriteBack {
     private record NameChange(long nanos, List<Inode> concerned, Location from, Location to) {
         /** Undoes the change, and records the loss under the file's paths. */
         void undo(Map<String, String> losses) {
-            for (Location place : Stream.of(from, to).filter(Objects::nonNull).toList()) {
-                place.directory().set(place.name(), place.inode());
+            for (Location location : Stream.of(from, to).filter(Objects::nonNull).toList()) {
+                location.directory().set(location.name(), location.inode());
             }
             if (from == null) {
                 losses.put(path(to), "its creation");
@@ -42,8 +42,8 @@ final class WriteBack {
             }
         }
 
-        private static String path(Location place) {
-            return SimulatedFileSystem.shown(place.directory().pathOf(place.name()));
+        private static String path(Location location) {
+            return SimulatedFileSystem.shown(location.directory().pathOf(location.name()));
         }
     }
 

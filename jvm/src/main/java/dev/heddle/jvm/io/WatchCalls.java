@@ -43,7 +43,8 @@ public final class WatchCalls {
             throw new NotDirectoryException(watched.toString());
         }
         Directory directory =
-                Unix.transfer(() -> Descriptors.files().locate(watched.toAbsolutePath().toString(), true).asDirectory());
+                Unix.transfer(
+                        () -> Descriptors.files().locate(watched.toAbsolutePath().toString(), true).asDirectory());
         return ((SimulatedWatchService) service).register(watched, directory, List.of(kinds));
     }
 }

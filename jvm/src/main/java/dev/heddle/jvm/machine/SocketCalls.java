@@ -154,10 +154,10 @@ public final class SocketCalls {
 
         @Override
         public boolean unknown(InetSocketAddress address) {
-            String place = address.getHostString() + ":" + address.getPort();
-            String action = "connected to " + place + ", where no node and no simulated service listens";
+            String location = address.getHostString() + ":" + address.getPort();
+            String action = "connected to " + location + ", where no node and no simulated service listens";
             if (address.getPort() == POSTGRES_PORT && process.environment() != null && !process.hasPeers()) {
-                Carrier.deny(action, "to give the tests a server, add postgres=jdbc:postgresql://" + place
+                Carrier.deny(action, "to give the tests a server, add postgres=jdbc:postgresql://" + location
                         + "/DATABASE to " + ProjectSettings.RESOURCE + "; see docs/testcontainers.md");
             } else {
                 process.expectPeer(action, () -> !network().mayBeReal(address));

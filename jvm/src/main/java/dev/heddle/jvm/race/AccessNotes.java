@@ -83,25 +83,25 @@ public final class AccessNotes {
     /**
      * Records that the step has reached a branch.
      *
-     * @param place finds the branch's source location, which is slow
+     * @param location finds the branch's source location, which is slow
      */
-    public void branch(boolean[] flags, int probe, Supplier<String> place) {
-        String[] places = branches.computeIfAbsent(flags, any -> new String[flags.length]);
-        places[probe] = Objects.requireNonNullElseGet(places[probe], place);
-        operation(places[probe]);
+    public void branch(boolean[] flags, int probe, Supplier<String> location) {
+        String[] locations = branches.computeIfAbsent(flags, any -> new String[flags.length]);
+        locations[probe] = Objects.requireNonNullElseGet(locations[probe], location);
+        operation(locations[probe]);
     }
 
     /** Records an operation on an unknown memory location. */
-    public void operation(String place) {
-        if (place.contains(":") && noted.add(place)) {
-            notes.addLazily(() -> new Note(Note.Kind.LINE, Clause.NONE, "", new Note.Site(place, "")));
+    public void operation(String location) {
+        if (location.contains(":") && noted.add(location)) {
+            notes.addLazily(() -> new Note(Note.Kind.LINE, Clause.NONE, "", new Note.Site(location, "")));
         }
     }
 
     /** Records the first read and the last write of a variable in a step. Must be called before the access. */
-    public void access(Access access, String variable, boolean writes, String place) {
+    public void access(Access access, String variable, boolean writes, String location) {
         String about = variable + "#" + number(variable, access.target());
-        Note.Site site = new Note.Site(place, "");
+        Note.Site site = new Note.Site(location, "");
         if (writes) {
             // The value of a field is known only after the write.
             if (lastWrites.put(about, () -> new Note(Note.Kind.WRITE, clause(access), about, site)) == null) {

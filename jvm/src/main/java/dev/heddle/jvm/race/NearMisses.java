@@ -24,14 +24,14 @@ public final class NearMisses {
     private static final class Use {
         Object object;
         Object user;
-        String place;
+        String location;
         boolean written;
     }
 
     /** The objects of a variable, most recently used first. */
     private static final class Recent {
         final List<Use> uses = new ArrayList<>();
-        final Set<String> conflictingPlaces = new HashSet<>();
+        final Set<String> conflictingLocations = new HashSet<>();
         boolean shared;
 
         Use useOf(Object object) {
@@ -57,7 +57,7 @@ public final class NearMisses {
     }
 
     /** Records an access, and returns what is known about its variable and source location. */
-    public Sharing record(String variable, Object object, Object user, boolean writes, String place) {
+    public Sharing record(String variable, Object object, Object user, boolean writes, String location) {
         Recent recent = variables.get(variable);
         if (recent == null) {
             recent = new Recent();
@@ -69,17 +69,17 @@ public final class NearMisses {
             recent.shared = true;
             shared.add(variable);
             if (writes || last.written) {
-                recent.conflictingPlaces.add(place);
-                recent.conflictingPlaces.add(last.place);
+                recent.conflictingLocations.add(location);
+                recent.conflictingLocations.add(last.location);
             }
         }
         if (writes || last.user != user || !last.written) {
             last.user = user;
-            last.place = place;
+            last.location = location;
             last.written = writes;
         }
         return !recent.shared ? Sharing.NONE
-                : recent.conflictingPlaces.contains(place) ? Sharing.CONFLICTING : Sharing.SHARED;
+                : recent.conflictingLocations.contains(location) ? Sharing.CONFLICTING : Sharing.SHARED;
     }
 
     /** Forgets all objects, so that they can be collected. */

@@ -103,8 +103,8 @@ public final class UnsafeObjects {
     }
 
     /** Records the source location at which an object was created. Must be called outside of the simulation. */
-    public void created(Object object, String place) {
-        List<WeakReference<Object>> objects = created.computeIfAbsent(place, any -> new ArrayList<>());
+    public void created(Object object, String location) {
+        List<WeakReference<Object>> objects = created.computeIfAbsent(location, any -> new ArrayList<>());
         if (objects.size() == 3 * KEPT) {
             objects.subList(KEPT, 2 * KEPT).clear();
         }
@@ -113,8 +113,8 @@ public final class UnsafeObjects {
 
     /** Returns the source location at which the target of an access was created. */
     public Optional<String> origin(Object target) {
-        return created.keySet().stream().sorted().filter(place -> target != null
-                && created.get(place).stream().anyMatch(known -> known.refersTo(target))).findFirst();
+        return created.keySet().stream().sorted().filter(location -> target != null
+                && created.get(location).stream().anyMatch(known -> known.refersTo(target))).findFirst();
     }
 
     public void forgetOrigins() {

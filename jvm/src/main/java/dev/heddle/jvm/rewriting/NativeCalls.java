@@ -76,10 +76,10 @@ final class NativeCalls implements Opcodes {
     /** Returns the code that checks the guard, and then either jumps to {@code original} or calls the handler. */
     private static InsnList branch(MethodNode method, MethodInsnNode call, Interception one, LabelNode original) {
         List<Type> values = Code.values(call.owner, call.desc, call.getOpcode() == INVOKESTATIC);
-        int answer = method.maxLocals + values.stream().mapToInt(Type::getSize).sum();
+        int reply = method.maxLocals + values.stream().mapToInt(Type::getSize).sum();
         InsnList code = Code.withCopies(method, values, one.guard().getParameterCount(),
-                Code.of(Forwarding.callThroughBridge(one.guard()), new VarInsnNode(ISTORE, answer)));
-        code.add(Code.of(new VarInsnNode(ILOAD, answer), new JumpInsnNode(IFEQ, original)));
+                Code.of(Forwarding.callThroughBridge(one.guard()), new VarInsnNode(ISTORE, reply)));
+        code.add(Code.of(new VarInsnNode(ILOAD, reply), new JumpInsnNode(IFEQ, original)));
         for (int i = values.size() - 1; i >= one.handler().getParameterCount(); i--) {
             code.add(new InsnNode(values.get(i).getSize() == 1 ? POP : POP2));
         }

@@ -40,24 +40,24 @@ final class PollingPoints implements Opcodes {
                 pollingLoops.set(target, i + 1);
             }
         }
-        int place = method.name.hashCode();
+        int location = method.name.hashCode();
         for (int i = 0; i < code.length; i++) {
             AbstractInsnNode instruction = code[i];
             if (showsProgress(instruction, pollingLoops.get(i))) {
-                method.instructions.insertBefore(instruction, atPlace(Handlers.Fixed.PASS, place++));
+                method.instructions.insertBefore(instruction, atLocation(Handlers.Fixed.PASS, location++));
             }
             if (loopEnds.get(i)) {
                 method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.REPEAT)));
             } else if (polls.get(i)) {
-                method.instructions.insertBefore(instruction, atPlace(Handlers.Fixed.POLL, place++));
+                method.instructions.insertBefore(instruction, atLocation(Handlers.Fixed.POLL, location++));
             } else if (instruction instanceof MethodInsnNode call && call.name.equals("nanoTime")) {
                 method.instructions.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.TICK)));
             }
         }
     }
 
-    private InsnList atPlace(Handlers.Fixed handler, int place) {
-        return Code.of(new IntInsnNode(BIPUSH, (byte) place), Code.call(handlers.get(handler)));
+    private InsnList atLocation(Handlers.Fixed handler, int location) {
+        return Code.of(new IntInsnNode(BIPUSH, (byte) location), Code.call(handlers.get(handler)));
     }
 
     private boolean showsProgress(AbstractInsnNode instruction, boolean inPollingLoop) {

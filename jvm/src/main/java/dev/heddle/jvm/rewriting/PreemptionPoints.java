@@ -56,7 +56,7 @@ final class PreemptionPoints implements Opcodes {
     private final String file;
     /** For each object whose constructor has not been called yet, true if a copy of it stays on the stack. */
     private final Deque<Boolean> allocations = new ArrayDeque<>();
-    private String place;
+    private String location;
     /**
      * True in a constructor that must not expose its object, because it has not yet called the superclass constructor.
      */
@@ -73,7 +73,7 @@ final class PreemptionPoints implements Opcodes {
         this.method = method;
         file = (type.sourceFile != null ? type.sourceFile : type.name.substring(type.name.lastIndexOf('/') + 1))
                 .replace(' ', '_');
-        place = file + ":0";
+        location = file + ":0";
         beforeSuper = method.name.equals("<init>");
     }
 
@@ -119,7 +119,7 @@ final class PreemptionPoints implements Opcodes {
 
     private void follow(AbstractInsnNode instruction) {
         if (instruction instanceof LineNumberNode line) {
-            place = file + ":" + line.line;
+            location = file + ":" + line.line;
             concatenations = 0;
             usesPrivateArray = false;
             updatesElement = false;
@@ -265,7 +265,7 @@ final class PreemptionPoints implements Opcodes {
     /** Returns the call to a handler, whose last argument is the current source location. */
     private InsnList call(Handlers.Fixed handler, AbstractInsnNode... arguments) {
         InsnList code = Code.of(arguments);
-        code.add(Code.of(new LdcInsnNode(place), Code.call(handlers.get(handler))));
+        code.add(Code.of(new LdcInsnNode(location), Code.call(handlers.get(handler))));
         return code;
     }
 }

@@ -121,7 +121,8 @@ class ClassRewriterTest implements Opcodes {
     @Test
     void aMethodThatIsTooLargeToGuardEachAccess() throws ReflectiveOperationException {
         assertEquals("8000 at 0s\n8000 at 0s",
-                transcriptOfTwoNodes(generate(V17, 0, code -> IntStream.range(0, 8_000).forEach(i -> increment(code)))));
+                transcriptOfTwoNodes(
+                        generate(V17, 0, code -> IntStream.range(0, 8_000).forEach(i -> increment(code)))));
     }
 
     @Test

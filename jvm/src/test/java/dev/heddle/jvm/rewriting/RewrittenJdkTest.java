@@ -42,7 +42,8 @@ class RewrittenJdkTest {
     @Tag("long")
     void eachClassIsValid(String loaded, String verifierOfJvm, @TempDir Path directory) throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                AgentJar.flag(directory.resolve("agent.jar")), "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
+                AgentJar.flag(directory.resolve("agent.jar")), "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:" + verifierOfJvm + "BytecodeVerificationLocal", "-Xlog:disable",
                 "-cp", System.getProperty("java.class.path"), getClass().getName(), loaded)
                 .redirectErrorStream(true).start();

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 /**
  * A target without actors: each node is a process that runs the same program.
  *
- * <p>The result of an execution is its <i>transcript</i>: a line for each {@linkplain #note note} of the program, and for
- * each exception, deadlock or refusal.
+ * <p>The result of an execution is its <i>transcript</i>: a line for each {@linkplain #note note} of the program, and
+ * for each exception, deadlock or refusal.
  */
 public final class Simulation implements Target {
     private static final String END = "at 600s end";
@@ -105,8 +105,9 @@ public final class Simulation implements Target {
         Strategy replay = ScheduleReplay.strict(
                 Stream.concat(events.stream(), Stream.of(END)).map(Faults.VOCABULARY::parse).toList());
         Transcript transcript = new Transcript(traces);
-        Outcome outcome = coordinator.run(seed, preempts ? new WithPreemptions(replay, new Rng(seed)) : replay, transcript);
-        if (outcome instanceof Outcome.Rejected rejected) {
+        Outcome outcome =
+                coordinator.run(seed, preempts ? new WithPreemptions(replay, new Rng(seed)) : replay, transcript);
+        if (outcome instanceof Outcome.Unsupported rejected) {
             transcript.lines.add("refused: " + rejected.uncontrolled().what());
         }
         return String.join("\n", transcript.lines);

@@ -128,7 +128,7 @@ public final class EngineExperiment implements Experiment {
         causes.clear();
         try {
             Outcome outcome = chosen == null ? null : coordinator.run(header.seed(), chosen, causes);
-            if (outcome instanceof Outcome.Rejected rejected) {
+            if (outcome instanceof Outcome.Unsupported rejected) {
                 throw new UncontrolledException(rejected.uncontrolled());
             }
             return outcome instanceof Outcome.Violated violated ? execution(coordinator, header, violated) : null;

@@ -38,6 +38,7 @@ public record FreshExecutions(
     Strategy strategy(Coordinator coordinator, NumberedExecution execution) {
         Strategy complete =
                 execution.strategy(strategies, settings.apply(coordinator.target()), coordinator, limits.withRounds(1));
-        return world -> limits.deliveriesUsedUp(world) && !world.recoveryPhase().begun() ? null : complete.choose(world);
+        return world -> limits.deliveriesUsedUp(world) && !world.recoveryPhase().begun() ? null
+                : complete.choose(world);
     }
 }

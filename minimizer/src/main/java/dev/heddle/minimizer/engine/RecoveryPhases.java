@@ -50,7 +50,8 @@ final class RecoveryPhases {
             if (events > MAX_EVENTS) {
                 forget();
             }
-            events += begun.events().size() + (own == null ? 0 : own.events().size() + own.recoveryPhaseEvents().size());
+            events +=
+                    begun.events().size() + (own == null ? 0 : own.events().size() + own.recoveryPhaseEvents().size());
             known.put(begun, own);
         }
         return known.getOrDefault(begun, own);

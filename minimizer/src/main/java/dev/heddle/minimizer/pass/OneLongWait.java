@@ -17,18 +17,18 @@ final class OneLongWait extends ListPass {
     private static final int MAX_STEPS = 20;
     private static final int MICROS = 5_000;
 
-    private final List<StepId> fixedOrder;
+    private final List<StepId> defaultSchedule;
 
-    OneLongWait(List<StepId> fixedOrder) {
+    OneLongWait(List<StepId> defaultSchedule) {
         super("one long wait");
-        this.fixedOrder = fixedOrder;
+        this.defaultSchedule = defaultSchedule;
     }
 
     @Override
     List<Candidate> candidates(Execution current) {
         List<Event> deviations = current.events().stream().map(At::plain).filter(event -> !event.last()).toList();
         // A preemption often matters only because it delays a later step of its actor.
-        List<StepId> steps = fixedOrder.stream().filter(step -> deviations.stream()
+        List<StepId> steps = defaultSchedule.stream().filter(step -> deviations.stream()
                 .anyMatch(event -> event instanceof Preempt preempt && preempt.owner().equals(step.owner())))
                 .collect(Collectors.toList());
         deviations.stream().filter(Postpone.class::isInstance).forEach(event -> steps.add(((Postpone) event).step()));

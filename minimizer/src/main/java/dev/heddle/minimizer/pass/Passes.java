@@ -33,10 +33,10 @@ public final class Passes {
     /**
      * Returns the passes for a test's deviations from its default schedule.
      *
-     * @param fixedOrder the test's steps in that schedule
+     * @param defaultSchedule the test's steps in that schedule
      */
-    public static List<Pass> ofTest(List<StepId> fixedOrder) {
-        return List.of(Chunks.removed(), new Singles(), new OneLongWait(fixedOrder));
+    public static List<Pass> ofTest(List<StepId> defaultSchedule) {
+        return List.of(Chunks.removed(), new Singles(), new OneLongWait(defaultSchedule));
     }
 
     /** Returns the passes for interventions in simulated time. */

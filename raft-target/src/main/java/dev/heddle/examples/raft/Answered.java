@@ -1,6 +1,6 @@
 package dev.heddle.examples.raft;
 
-import dev.heddle.invariants.linearizability.Answers.Meaning;
+import dev.heddle.invariants.linearizability.Replies.Meaning;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -4,7 +4,7 @@ import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
 import dev.heddle.api.RandomSource;
 import dev.heddle.examples.raft.RaftOptions.Clients;
-import dev.heddle.invariants.linearizability.Answers.Meaning;
+import dev.heddle.invariants.linearizability.Replies.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 

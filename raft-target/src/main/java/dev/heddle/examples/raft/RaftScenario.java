@@ -74,7 +74,7 @@ public final class RaftScenario {
                 .check(Invariants.properties(RaftInvariants.all()))
                 .check(Invariants.properties(RaftInvariants.durability(Answered::index),
                         Linearizability.of(new DataSpec(machine, options.clients() == Clients.KV))
-                                .withAnswers(answer -> Answered.meaning(answer.text()))
+                                .withReplies(answer -> Answered.meaning(answer.text()))
                                 .withReads(DataSpec::isRead)
                                 .withRepetitions(),
                         options.standsSeveredLinks()

@@ -3,7 +3,7 @@ package dev.heddle.examples.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.heddle.invariants.linearizability.Answers.Meaning;
+import dev.heddle.invariants.linearizability.Replies.Meaning;
 import dev.heddle.raft.client.ClientReply;
 import org.junit.jupiter.api.Test;
 

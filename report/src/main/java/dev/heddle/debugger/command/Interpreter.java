@@ -4,7 +4,7 @@ import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.harness.schedule.Verb;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -91,7 +91,7 @@ public final class Interpreter {
             return starting.get(0);
         }
         throw new DebuggerException(starting.isEmpty()
-                ? "unknown command '" + word + "'" + Likeness.hint(word, words()) + "; 'help' lists them"
+                ? "unknown command '" + word + "'" + Similarity.hint(word, words()) + "; 'help' lists them"
                 : "ambiguous command '" + word + "': " + String.join(" or ", starting));
     }
 

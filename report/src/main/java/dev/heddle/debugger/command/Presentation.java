@@ -106,7 +106,7 @@ final class Presentation {
             if (first) {
                 timeline.violation().nodes().forEach(node -> text("  " + line(node, session.position())));
             }
-        } else if (timeline.outcome() instanceof Outcome.Rejected rejected) {
+        } else if (timeline.outcome() instanceof Outcome.Unsupported rejected) {
             screen.show(Style.ALERT, "rejected: " + rejected.uncontrolled().what());
             note("  fix: " + rejected.uncontrolled().remedy());
         }

@@ -208,7 +208,7 @@ final class AnnotatedExecution implements StepListener {
         return notes.get(step);
     }
 
-    Note.Site placeOfThrow(int step) {
+    Note.Site locationOfThrow(int step) {
         return notes(step).stream().filter(note -> note.kind() == Kind.THROW).map(Note::site).findFirst()
                 .orElse(Note.Site.NONE);
     }

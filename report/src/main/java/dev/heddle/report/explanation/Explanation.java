@@ -18,7 +18,7 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
     /** The explanation of an execution that needs none. */
     public static final Explanation NONE = new Explanation("", List.of(), List.of(), Conclusion.of());
 
-    private static final int PLACE_COLUMN = 100;
+    private static final int LOCATION_COLUMN = 100;
 
     /**
      * A description of a step.
@@ -26,9 +26,9 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
      * @param step its 1-based number, as on the page and in the debugger
      * @param time its simulated time, such as {@code 5.001s}, or an empty string if time is not simulated
      * @param actor the actor, thread, node or client that acts, or an empty string for the network
-     * @param place a file and line, such as {@code Cart.java:41}, or an empty string
+     * @param location a file and line, such as {@code Cart.java:41}, or an empty string
      */
-    public record Line(int step, String time, String actor, String text, String place, boolean told) {}
+    public record Line(int step, String time, String actor, String text, String location, boolean told) {}
 
     /**
      * The findings that follow the steps.
@@ -82,7 +82,7 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
             Line last = told.get(told.size() - 1);
             String text = aligned(line.step + ". ", last.step + ". ")
                     + (last.time.matches("|0\\.000s") ? "" : aligned(line.time, last.time) + "  ") + line.text;
-            return (text + " ".repeat(Math.max(2, PLACE_COLUMN - text.length())) + line.place).stripTrailing();
+            return (text + " ".repeat(Math.max(2, LOCATION_COLUMN - text.length())) + line.location).stripTrailing();
         }), ending().stream()).toList();
     }
 

@@ -66,7 +66,7 @@ public final class Narrator {
             if (execution.size() == AnnotatedExecution.MAX_STEPS) {
                 return Explanation.untold(violation, "the execution has over " + Quantity.of(execution.size(), "step"));
             }
-            return outcome instanceof Outcome.Violated end && end.violation().sameShape(violation)
+            return outcome instanceof Outcome.Violated end && end.violation().sameSignature(violation)
                     ? new Narrator(replays, schedule, end, execution).explanation(withoutBugs)
                     : Explanation.untold(violation, "the violation does not occur while the steps are recorded");
         } catch (CancellationException cutShort) {

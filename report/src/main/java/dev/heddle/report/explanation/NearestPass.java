@@ -61,7 +61,7 @@ final class NearestPass {
     }
 
     Optional<Found> find() {
-        Predicate<Event> atLine = event -> event instanceof Preempt preempt && preempt.place().contains(":");
+        Predicate<Event> atLine = event -> event instanceof Preempt preempt && preempt.location().contains(":");
         List<Integer> stalls = Stream.of(last(atLine), last(Postpone.class::isInstance),
                 last(event -> event instanceof Preempt || event instanceof Hold)).flatMap(List::stream).distinct()
                 .toList();
@@ -177,7 +177,7 @@ final class NearestPass {
         Event event = passing.execution().event(swap.early());
         int step = execution.indexOf(event);
         return new Found(passing, "this happens before step " + (swap.late() + 1) + ": " + early.opening()
-                + (early.place().isEmpty() ? "" : " (" + early.place() + ")"),
+                + (early.location().isEmpty() ? "" : " (" + early.location() + ")"),
                 List.of(swap.late(), step < 0 ? execution.origin(event).step() : step));
     }
 
@@ -191,17 +191,17 @@ final class NearestPass {
                     () -> undelayed(late.step().owner(), reruns.describe(replacing(index))));
         }
         Sentences passing = reruns.describe(replacing(index));
-        if (stall instanceof Preempt preempt && !preempt.place().equals(Deviations.AFTER_SEND)) {
+        if (stall instanceof Preempt preempt && !preempt.location().equals(Deviations.AFTER_SEND)) {
             int step = IntStream.range(0, execution.size()).filter(one -> execution.step(one).output().sent().stream()
                     .anyMatch(sent -> sent instanceof Run run && run.owner().equals(preempt.owner())
-                            && preempt.place().equals(run.resumesAt())))
+                            && preempt.location().equals(run.resumesAt())))
                     .max().orElse(-1);
             // A preemption during which no other application code runs matters only as a delay.
             Found swap =
                     step < 0 || execution.id(step) != null && !isOvertaken(step) ? swapped(failing, passing) : null;
             return step < 0 || swap != null ? swap : new Found(passing,
                     execution.prefix(step) + Sentences.name(preempt.owner())
-                            + " is not preempted at " + preempt.place(),
+                            + " is not preempted at " + preempt.location(),
                     List.of(step));
         }
         return Objects.requireNonNullElse(swapped(failing, passing),
@@ -216,7 +216,7 @@ final class NearestPass {
         Run resumption = execution.step(preempted).output().resumption();
         return IntStream.range(preempted + 1, execution.size())
                 .takeWhile(step -> !execution.event(step).equals(resumption))
-                .anyMatch(step -> !failing.of(step).place().isEmpty());
+                .anyMatch(step -> !failing.of(step).location().isEmpty());
     }
 
     /** Delays a test step, which may rescue a test that fails in the default schedule. */

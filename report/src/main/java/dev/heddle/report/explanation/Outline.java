@@ -148,7 +148,7 @@ public final class Outline {
     }
 
     private static boolean hasEffect(StepRecord step) {
-        return !step.output().answers().isEmpty() || step.output().uncaught() != null
+        return !step.output().replies().isEmpty() || step.output().uncaught() != null
                 || step.node() != null && (step.node().before() == null || !step.node().fields().isEmpty());
     }
 

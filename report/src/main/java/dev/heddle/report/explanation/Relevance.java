@@ -136,7 +136,7 @@ final class Relevance {
             if (execution.event(step) instanceof Run run && Objects.toString(run.resumesAt()).contains(":")) {
                 preempted = Math.min(preempted, execution.cause(step));
             }
-            raise(step, step >= preempted && !sentence.place().isEmpty() ? OF_PREDECESSOR : 0);
+            raise(step, step >= preempted && !sentence.location().isEmpty() ? OF_PREDECESSOR : 0);
             raise(step, execution.has(step, Kind.FAILED_CALL) ? 2 : 0);
             raise(step, novel && sentence.weight() == Sentences.OWN ? NOVEL : 0);
             for (Note effect : sentence.effects()) {
@@ -185,7 +185,8 @@ final class Relevance {
             for (int step = 0; step < relevance.length; step++) {
                 raise(step, sentences.of(step).weight() > 0 && sentences.values(step).anyMatch(names) ? NOVEL : 0);
                 for (Note effect : sentences.of(step).effects()) {
-                    raise(step, effect.kind().compareTo(Kind.EVENT) <= 0 && shows(effect.clause(), names) ? IMPORTANT : 0);
+                    raise(step,
+                            effect.kind().compareTo(Kind.EVENT) <= 0 && shows(effect.clause(), names) ? IMPORTANT : 0);
                 }
             }
         });
@@ -236,7 +237,7 @@ final class Relevance {
         Set<String> stashing = new HashSet<>();
         for (int step = 0; step < relevance.length; step++) {
             Sentences.Sentence sentence = sentences.of(step);
-            raise(step, !sentence.place().isEmpty() && stashing.remove(sentence.actor()) ? NOVEL : 0);
+            raise(step, !sentence.location().isEmpty() && stashing.remove(sentence.actor()) ? NOVEL : 0);
             if (sentence.effects().stream().anyMatch(effect -> effect.clause().is(Clause.Type.STASH))) {
                 stashing.add(sentence.actor());
             }
@@ -302,14 +303,14 @@ final class Relevance {
     /** Returns a step's weight. A library message counts in full, because it explains the step that it causes. */
     private double weight(int step) {
         double weight = sentences.of(step).weight();
-        return execution.event(step) instanceof Deliver && sentences.of(step).place().isEmpty()
+        return execution.event(step) instanceof Deliver && sentences.of(step).location().isEmpty()
                 ? Math.ceil(weight)
                 : weight;
     }
 
     private boolean isRoutine(int step) {
         return !execution.step(step).chosen()
-                && (sentences.of(step).place().isEmpty() || sentences.of(step).effects().isEmpty());
+                && (sentences.of(step).location().isEmpty() || sentences.of(step).effects().isEmpty());
     }
 
     private String shape(int step) {

@@ -93,7 +93,7 @@ final class Reruns {
 
     Sentences describe(List<Event> events) {
         AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
-        if (replays.run(new Schedule(header, events), execution) instanceof Outcome.Rejected) {
+        if (replays.run(new Schedule(header, events), execution) instanceof Outcome.Unsupported) {
             throw new CancellationException("a variant of the schedule cannot be controlled");
         }
         steps += execution.size();

@@ -85,13 +85,13 @@ public final class Sentences {
      * @param opening the step's trigger, with its subject
      * @param effects everything that the step does, even if the text has no room for it
      */
-    record Sentence(String actor, String opening, String text, String place, double weight, List<Note> effects) {}
+    record Sentence(String actor, String opening, String text, String location, double weight, List<Note> effects) {}
 
     Sentences(AnnotatedExecution execution, Violation violation) {
         this.execution = execution;
         effects = new StepEffects(execution, violation);
-        visits = IntStream.range(0, execution.size()).boxed().flatMap(this::places)
-                .collect(Collectors.groupingBy(place -> place, Collectors.counting()));
+        visits = IntStream.range(0, execution.size()).boxed().flatMap(this::locations)
+                .collect(Collectors.groupingBy(location -> location, Collectors.counting()));
         IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
     }
 
@@ -126,13 +126,13 @@ public final class Sentences {
     Explanation.Line line(int step, boolean told) {
         long nanos = execution.step(step).nanos();
         String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
-        return new Explanation.Line(step + 1, time, of(step).actor, of(step).text, of(step).place, told);
+        return new Explanation.Line(step + 1, time, of(step).actor, of(step).text, of(step).location, told);
     }
 
     private Sentence describe(int step) {
         Event event = execution.event(step);
         List<Note> done = effects.of(step);
-        String rarest = rarestPlace(step);
+        String rarest = rarestLocation(step);
         Handover handover = event instanceof Arrive arrive && !done.isEmpty() ? arrive.handover()
                 : event instanceof Handover own ? own : null;
         // The reader knows the node whose view or connection has changed, but not the library actor that changed it.
@@ -154,24 +154,24 @@ public final class Sentences {
         }
         namesOccasion.set(step, !opening.isEmpty());
         List<Note> kept = kept(done);
-        String place = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::place)
+        String location = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::location)
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
-                        ? execution.origin(handover).site().place() : rarest);
-        String text = plain(join(actor, opening, kept, place));
+                        ? execution.origin(handover).site().location() : rarest);
+        String text = plain(join(actor, opening, kept, location));
         return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,
-                place,
+                location,
                 weight(step, done, !rarest.isEmpty()), done);
     }
 
-    private Stream<String> places(int step) {
-        return execution.notes(step).stream().map(Note::place).filter(place -> !place.isEmpty()).distinct();
+    private Stream<String> locations(int step) {
+        return execution.notes(step).stream().map(Note::location).filter(location -> !location.isEmpty()).distinct();
     }
 
     /** Returns the rarest line in the file that has most of a step's rare lines, or an empty string. */
-    private String rarestPlace(int step) {
-        Map<String, Double> rarity = places(step).collect(Collectors.toMap(
-                Sentences::file, place -> 1.0 / (visits.get(place) * visits.get(place)), Double::sum));
-        return places(step).min(Comparator.comparing((String place) -> -rarity.get(file(place)))
+    private String rarestLocation(int step) {
+        Map<String, Double> rarity = locations(step).collect(Collectors.toMap(
+                Sentences::file, location -> 1.0 / (visits.get(location) * visits.get(location)), Double::sum));
+        return locations(step).min(Comparator.comparing((String location) -> -rarity.get(file(location)))
                 .thenComparing(visits::get)).orElse("");
     }
 
@@ -234,7 +234,7 @@ public final class Sentences {
     /** Returns true if a step only keeps waiting in a continuously running loop. */
     private boolean onlyPolls(int step, List<Note> done) {
         return execution.has(step, Kind.WAIT) && done.stream().allMatch(effect -> effect.kind() == Kind.WAIT)
-                && visits.getOrDefault(rarestPlace(step), 0L) > POLLING_VISITS;
+                && visits.getOrDefault(rarestLocation(step), 0L) > POLLING_VISITS;
     }
 
     /** Returns the effects that fit into a sentence: the most important kinds, and the latest among those. */
@@ -262,21 +262,24 @@ public final class Sentences {
         return kept;
     }
 
-    private static String file(String place) {
-        return place.substring(0, place.indexOf(':') + 1);
+    private static String file(String location) {
+        return location.substring(0, location.indexOf(':') + 1);
     }
 
     private static boolean isLog(Note effect) {
         return effect.clause().is(Type.LOG);
     }
 
-    /** Returns the line of an effect if the sentence does not show it. A send in another file is probably in a helper. */
-    private static String location(Note effect, String place) {
-        String file = file(place);
+    /**
+     * Returns the line of an effect if the sentence does not show it. A send in another file is probably in a helper.
+     */
+    private static String location(Note effect, String location) {
+        String file = file(location);
         boolean mayBeInHelper = SENDS.contains(effect.clause().type()) || effect.clause().is(Type.SET_TIMER);
-        return effect.place().isEmpty() || effect.place().equals(place) || !effect.place().startsWith(file) && mayBeInHelper
-                ? ""
-                : " (" + effect.place().replace(file, file.isEmpty() ? "" : "line ") + ")";
+        return effect.location().isEmpty() || effect.location().equals(location)
+                || !effect.location().startsWith(file) && mayBeInHelper
+                        ? ""
+                        : " (" + effect.location().replace(file, file.isEmpty() ? "" : "line ") + ")";
     }
 
     /** Returns the wording for an effect that follows another clause. */
@@ -284,7 +287,7 @@ public final class Sentences {
         return (effect.clause().is(Type.CONSEQUENCE) ? "so " : "") + effect.clause().words();
     }
 
-    private static String join(String actor, String opening, List<Note> kept, String place) {
+    private static String join(String actor, String opening, List<Note> kept, String location) {
         if (kept.isEmpty()) {
             return opening.isEmpty() ? actor + " runs" : opening;
         }
@@ -296,7 +299,7 @@ public final class Sentences {
             boolean first = text.isEmpty();
             text.append(first ? "" : i < kept.size() - 1 || consequence ? ", " : ", and ")
                     .append(consequence || actorIsNamed ? "" : actor + " ")
-                    .append(first ? effect.clause().words() : words(effect)).append(location(effect, place));
+                    .append(first ? effect.clause().words() : words(effect)).append(location(effect, location));
             actorIsNamed = !consequence;
         }
         return text.toString();

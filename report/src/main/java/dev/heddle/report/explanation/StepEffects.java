@@ -110,13 +110,13 @@ final class StepEffects {
             }
         }
         StepRecord record = execution.step(step);
-        record.output().answers().stream().filter(answer -> !execution.isOfClient(step))
-                .map(answer -> Clause.of("answers %s with %s", answer.client(), answer.text()))
-                .forEach(answer -> effects.add(plain(Kind.CHANGE, answer)));
+        record.output().replies().stream().filter(reply -> !execution.isOfClient(step))
+                .map(reply -> Clause.of("answers %s with %s", reply.client(), reply.text()))
+                .forEach(reply -> effects.add(plain(Kind.CHANGE, reply)));
         Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(new Note(Kind.LOSS,
                 Clause.of("throws %s", step != end ? thrown.exception()
                         : thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")),
-                "", execution.placeOfThrow(step))));
+                "", execution.locationOfThrow(step))));
         if (execution.isIntervention(step)) {
             addLosses(step, effects);
         }
@@ -136,7 +136,7 @@ final class StepEffects {
     }
 
     private Note effect(Note note, int step) {
-        boolean placed = !note.place().isEmpty();
+        boolean placed = !note.location().isEmpty();
         if (isRedundant(note, step)) {
             return null;
         }
@@ -166,8 +166,8 @@ final class StepEffects {
     private boolean isRedundant(Note note, int step) {
         return switch (note.clause().type()) {
             case STOP ->
-                note.place().isEmpty() && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
-            case CALL -> note.place().isEmpty() && !execution.isOfClient(step);
+                note.location().isEmpty() && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
+            case CALL -> note.location().isEmpty() && !execution.isOfClient(step);
             case DEAD_LETTER -> execution.event(step) instanceof Crash;
             case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));
@@ -219,7 +219,7 @@ final class StepEffects {
             // The database's response is created on the caller's thread, but is not the caller's effect.
             return ((Run) created).kind() == TaskKind.SQL_RESULT ? null
                     : with(note, Kind.ACTION, Sentences.exchangeBegins((Run) created));
-        } else if (note.place().isEmpty()) {
+        } else if (note.location().isEmpty()) {
             return null;
         } else if (created instanceof Fire fire) {
             boolean fires = message.ended() > 0 && fire.equals(execution.event(message.ended() - 1));

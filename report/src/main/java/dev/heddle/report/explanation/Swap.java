@@ -52,7 +52,8 @@ record Swap(int early, int late) {
     private int rank(Sentences failing, Sentences passing, int end) {
         boolean inBoth = failing.execution().origin(passing.execution().event(early)).step() >= 0;
         boolean related = !Collections.disjoint(touched(passing, early), touched(failing, late));
-        boolean placed = !passing.of(early).place().isEmpty() && (!failing.of(late).place().isEmpty() || late == end);
+        boolean placed =
+                !passing.of(early).location().isEmpty() && (!failing.of(late).location().isEmpty() || late == end);
         boolean faint = Math.min(passing.of(early).weight(), failing.of(late).weight()) == Sentences.FAINT;
         boolean sameThread = failing.of(late).actor().equals(passing.of(early).actor())
                 && !(failing.execution().event(late) instanceof Deliver)

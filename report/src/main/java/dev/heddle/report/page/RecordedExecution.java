@@ -25,7 +25,8 @@ public record RecordedExecution(
     public static RecordedExecution of(
             String name, SpaceTime diagram, Explanation explanation, Function<String, List<String>> source) {
         SortedMap<String, List<String>> sources = new TreeMap<>();
-        Stream.concat(explanation.failing().stream(), explanation.passing().stream()).map(line -> line.place().split(":")[0])
+        Stream.concat(explanation.failing().stream(), explanation.passing().stream())
+                .map(line -> line.location().split(":")[0])
                 .filter(file -> !file.isEmpty()).forEach(file -> sources.computeIfAbsent(file, source));
         return new RecordedExecution(name, diagram, explanation, sources);
     }
@@ -34,8 +35,9 @@ public record RecordedExecution(
         return new Json()
                 .put("name", name)
                 .put("difference", explanation.difference() == null ? null : json(explanation.difference()))
-                .put("explanation", new Json().put("failing", explanation.failing()).put("passing", explanation.passing())
-                        .put("ending", explanation.ending()))
+                .put("explanation",
+                        new Json().put("failing", explanation.failing()).put("passing", explanation.passing())
+                                .put("ending", explanation.ending()))
                 .put("sources", sources)
                 .put("actors", actors())
                 .put("execution", JsonEvents.object(diagram));

@@ -34,12 +34,12 @@ public record UnreachedCode(String title, List<SourceFile> files) implements Sec
     private static String item(Entry entry) {
         SourceListing source = new SourceListing(entry.file);
         int line = entry.block.firstLine();
-        String place = Document.escaped(entry.file.path().replaceAll(".*/", "")) + ":" + line;
+        String location = Document.escaped(entry.file.path().replaceAll(".*/", "")) + ":" + line;
         String heading = "<p>" + (entry.block.role() == Role.CATCH ? "catch block in " : "handler ") + "<b>"
                 + Document.escaped(entry.block.method()) + "</b> ";
         return entry.file.text().isEmpty()
-                ? heading + place + "</p>"
-                : heading + "<a href=\"#" + source.anchor(line) + "\">" + place + "</a></p>"
+                ? heading + location + "</p>"
+                : heading + "<a href=\"#" + source.anchor(line) + "\">" + location + "</a></p>"
                         + source.lines(line - 1, Math.min(entry.block.lastLine(), line + MAX_LINES - 1), false);
     }
 }

@@ -85,7 +85,7 @@ class ExplanationView {
     html("span", "step", `${line.step} ${SIGNS[relation]}`, button);
     const repeated = side === "passing" && relation === "same";
     const sentence = html("span", null, (repeated ? "the same" : line.text) + " ", button);
-    html("span", "where", `${line.time} ${repeated ? "" : line.place}`, sentence);
+    html("span", "where", `${line.time} ${repeated ? "" : line.location}`, sentence);
     button.addEventListener("click", () => side === "failing" ? this.listener.select(line.step)
       : this.#select(line, `Step ${line.step} of the passing execution`));
     button.addEventListener("keydown", event => this.#walk(event, side));
@@ -112,7 +112,7 @@ class ExplanationView {
 
   #select(line, title) {
     this.buttons.forEach((button, own) => button.setAttribute("aria-current", own === line));
-    this.#source(line?.place ?? "", title);
+    this.#source(line?.location ?? "", title);
   }
 
   #source(place, title) {

@@ -38,7 +38,7 @@ class Execution {
     /** The step that caused the violation, or after which the nodes were stuck; 0 if there is no violation. */
     this.violating = this.violation ? this.violation.stuckSince ?? last : 0;
     /** The step at which the page opens. */
-    this.cause = (this.difference ?? this.told.findLast(line => line.place !== "") ?? this.told.at(-1))?.step
+    this.cause = (this.difference ?? this.told.findLast(line => line.location !== "") ?? this.told.at(-1))?.step
       ?? (this.violating || this.count);
     this.indexes = new Map(this.lanes.map((lane, i) => [lane.name, i]));
     this.effects = this.steps.map(() => []);

@@ -47,7 +47,8 @@ abstract class CourierReports extends Browsing {
         SpaceTime execution = Courier.of(3).followed(NetworkKind.FIFO, lines);
         boolean broken = execution.violation() != null;
         Explanation explanation = broken
-                ? new Explanation("load", List.of(), List.of(), new Explanation.Conclusion(List.of(), false, difference))
+                ? new Explanation("load", List.of(), List.of(),
+                        new Explanation.Conclusion(List.of(), false, difference))
                 : Explanation.NONE;
         return RecordedExecution.of(name, execution, explanation, file -> List.of());
     }

@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the explanation at the top of a report. The explanations are written by hand, so the narrator's words do not matter. */
+/**
+ * Tests the explanation at the top of a report. The explanations are written by hand, so the narrator's words do not
+ * matter.
+ */
 class ExplanationInChromium extends Browsing {
     private static final String HOSTILE = "</script><img src=x onerror=alert(1)>";
     private static final List<Line> FAILING = List.of(

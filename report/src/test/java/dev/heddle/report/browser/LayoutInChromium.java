@@ -91,7 +91,8 @@ class LayoutInChromium extends CourierReports {
     void namesAndStepsAreComplete(int width) throws IOException {
         String html = new ReportPage(List.of(recorded("minimized", EXPLANATION)), "./heddle replay x", null).html();
         String name = "order-coordinator";
-        page = opened(width, 900, Files.writeString(directory.resolve("names.html"), html.replaceAll("\\bn1\\b", name)));
+        page = opened(width, 900,
+                Files.writeString(directory.resolve("names.html"), html.replaceAll("\\bn1\\b", name)));
         page.screenshot(SCREENSHOTS.resolve("names-" + width + ".png"));
         assertTrue(((List<?>) page.evaluate("[...document.querySelectorAll('.name')].map(n => n.firstChild.data)")
                 .value()).contains(name));

@@ -94,14 +94,16 @@ class NarratorTest {
     void hasAtMostFifteenLines() {
         String[] additions = IntStream.rangeClosed(1, 40).mapToObj(n -> "add " + n).toArray(String[]::new);
         String crashes = "crash n2\nrecover n2\n".repeat(10);
-        Explanation explanation = explanation(Relay.thatDoubles(2, 1640), Relay.of(2, 1640), BOOT + crashes + commands(additions));
+        Explanation explanation =
+                explanation(Relay.thatDoubles(2, 1640), Relay.of(2, 1640), BOOT + crashes + commands(additions));
         assertEquals(15, explanation.lines().size(), explanation.lines().toString());
         assertTells(explanation, "n1 gets add 1 ", "n1 gets add 40 ");
     }
 
     @Test
     void tellsTheStateThatACrashHasLost() {
-        assertTells(explanation(Relay.of(2, 9), BOOT + commands("add 4") + "crash n1\nrecover n1\n" + commands("add 9")),
+        assertTells(
+                explanation(Relay.of(2, 9), BOOT + commands("add 4") + "crash n1\nrecover n1\n" + commands("add 9")),
                 "5\\. n1 crashes", "6\\. n1 restarts.*sum from 4 to 0");
     }
 
@@ -125,26 +127,30 @@ class NarratorTest {
     @ParameterizedTest
     @CsvSource({"add 1, sum from 0 to 2, sum from 0 to 1", "ask, sum of 2, sum of 1", "tell, Sum{2}, Sum{1}"})
     void namesTheFirstStepThatDiffersWithoutTheBug(String command, String with, String without) {
-        Explanation explanation = explanation(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands(command, "add 5"));
+        Explanation explanation =
+                explanation(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands(command, "add 5"));
         assertEquals(4, explanation.difference().event());
         assertTells(explanation, "4\\. .*" + Pattern.quote(with), "the-bug.*" + Pattern.quote(without));
     }
 
     @Test
     void aFieldThatIsWrittenDifferentlyFromTheStartIsNotCompared() {
-        assertNull(explanation(Relay.of(2, 4), Relay.of(2, 4).withUnit(" euros"), BOOT + commands("add 4")).difference());
+        assertNull(
+                explanation(Relay.of(2, 4), Relay.of(2, 4).withUnit(" euros"), BOOT + commands("add 4")).difference());
     }
 
     @Test
     void theStartOfAnotherVersionIsNotWhereItGoesWrong() {
-        Explanation explanation = explanation(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands("version", "add 5"));
+        Explanation explanation =
+                explanation(Relay.thatDoubles(2, 10), Relay.of(2, 10), BOOT + commands("version", "add 5"));
         assertEquals(6, explanation.difference().event());
     }
 
     @Test
     void passesWithoutAPreemption() {
         Explanation explanation = explanation(new Racy(), LOST_UPDATE);
-        assertTells(explanation, "4\\. n1 gets add.*preempted.*Racy.java:7", "5\\. .*count from 0 to 1", "6\\. n1 goes on");
+        assertTells(explanation, "4\\. n1 gets add.*preempted.*Racy.java:7", "5\\. .*count from 0 to 1",
+                "6\\. n1 goes on");
         assertPassesIf("n1 is not preempted at Racy.java:7", explanation);
     }
 

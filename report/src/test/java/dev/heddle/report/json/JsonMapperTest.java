@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.coverage.Leaks;
-import dev.heddle.harness.fuzz.Extent;
+import dev.heddle.harness.fuzz.SearchStatistics;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
@@ -24,7 +24,7 @@ class JsonMapperTest {
 
     @Test
     void aTallyIsReadAsItWasWritten() {
-        Extent extent = new Extent(3, 1, 2, new TreeMap<>(Map.of(ExecutionEnd.values()[0], 2L)), 1,
+        SearchStatistics extent = new SearchStatistics(3, 1, 2, new TreeMap<>(Map.of(ExecutionEnd.values()[0], 2L)), 1,
                 new TreeMap<>(Map.of(new Remark(Remark.Topic.NOT_UP, "n1", "a\tb"), 2L)), Leaks.of("threads", 10, 4),
                 new TreeMap<>(Map.of("a cause", 1L)));
         for (Tally tally : new Tally[] {Tally.NONE, new Tally(2, Long.MAX_VALUE, 4, 3, extent, 5)}) {

@@ -77,7 +77,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         }
         Path fresh = directory.resolve("fresh");
         AuditPlan.Recorded again = plan.record(target, true, fresh);
-        if (again.exit() == ExitCode.REJECTED) {
+        if (again.exit() == ExitCode.UNSUPPORTED) {
             return new Verdict(again.exit(), "in " + FRESH + ": " + again.message(), recorded.steps(), List.of(), null);
         }
         List<String> compared = new ArrayList<>(List.of(FRESH));
@@ -89,7 +89,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         for (int i = 0; i < results.size() && difference == null; i++) {
             Other other = OTHERS.get(i);
             FreshJvm.Result result = done(results.get(i));
-            if (result.exit() == ExitCode.REJECTED) {
+            if (result.exit() == ExitCode.UNSUPPORTED) {
                 return new Verdict(result.exit(), "in " + other.description() + ": " + result.text(), recorded.steps(),
                         compared, null);
             }
@@ -136,7 +136,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         List<String> arguments = new ArrayList<>(childArguments);
         arguments.add("--record=" + file);
         FreshJvm.Result result = jvm.run(flags, arguments);
-        if (!List.of(ExitCode.OK, ExitCode.USAGE, ExitCode.DIVERGED, ExitCode.REJECTED).contains(result.exit())) {
+        if (!List.of(ExitCode.OK, ExitCode.USAGE, ExitCode.DIVERGED, ExitCode.UNSUPPORTED).contains(result.exit())) {
             throw new IOException("the other JVM failed with exit code " + result.exit() + ": " + result.text());
         }
         return result;

@@ -35,12 +35,12 @@ public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions 
             if (failure == null) {
                 return ExitCode.OK;
             }
-            return failure instanceof Outcome.Rejected ? ExitCode.REJECTED : ExitCode.DIVERGED;
+            return failure instanceof Outcome.Unsupported ? ExitCode.UNSUPPORTED : ExitCode.DIVERGED;
         }
 
         /** Returns the reason why the recording is incomplete, or null. */
         public String message() {
-            if (failure instanceof Outcome.Rejected rejected) {
+            if (failure instanceof Outcome.Unsupported rejected) {
                 return rejected.uncontrolled().what() + "\n" + String.join("\n", rejected.uncontrolled().stack());
             }
             return failure instanceof Outcome.Diverged d ? "diverged at event " + d.divergence().event() : null;
@@ -59,7 +59,7 @@ public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions 
                 }, () -> recording.steps() == 0 ? Watchdog.OPENING : recording.steps());
                 return new Recorded(recording.steps(), recording.failure());
             } catch (UncontrolledException hung) {
-                return new Recorded(recording.steps(), new Outcome.Rejected(hung.behavior()));
+                return new Recorded(recording.steps(), new Outcome.Unsupported(hung.behavior()));
             } catch (IllegalArgumentException | HookError e) {
                 throw new UsageException(e.getMessage(), e);
             }

@@ -9,7 +9,7 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.schedule.Corpus;
+import dev.heddle.runner.schedule.RegressionSchedules;
 import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.Setting;
@@ -86,19 +86,20 @@ public final class CheckSettings implements Fuzzer {
         SettingValues ofBuild = BuildProperties.ofThisJvm(properties);
         boolean foreign = ofBuild.find(Settings.SCHEDULE).filter(file -> !isOwn(file, scenario, caller)).isPresent();
         SettingValues values = own.overriddenBy(foreign ? ofBuild.without(Settings.SCHEDULE) : ofBuild);
-        Path corpus = values.get(Settings.CORPUS);
-        Corpus schedules = new Corpus(corpus, scenario::isNamedBy);
+        Path regressions = values.get(Settings.REGRESSIONS);
+        RegressionSchedules schedules = new RegressionSchedules(regressions, scenario::isNamedBy);
         List<TestCase> cases = new ArrayList<>();
         Path single = values.find(Settings.SCHEDULE).orElse(null);
         for (Path file : single == null ? schedules.schedules() : List.of(single)) {
             String name = single == null ? schedules.name(file) : String.valueOf(file.getFileName());
-            cases.add(new TestCase(name, new CorpusCase(name, file, scenario, loaded, test), test));
+            cases.add(new TestCase(name, new RegressionCase(name, file, scenario, loaded, test), test));
         }
         if (single == null) {
             SearchSettings search = SearchSettings.inBuild(values);
             cases.add(new TestCase(search.caseName(), new FuzzCase(search, scenario, loaded, test), test));
-            new Corpus(corpus, target -> ScenarioName.isOrphan(target, caller.getClassLoader())).schedules()
-                    .forEach(file -> Corpus.targetOf(file).ifPresent(
+            new RegressionSchedules(regressions, target -> ScenarioName.isOrphan(target, caller.getClassLoader()))
+                    .schedules()
+                    .forEach(file -> RegressionSchedules.targetOf(file).ifPresent(
                             target -> cases.add(new TestCase(schedules.name(file), () -> orphan(file, target), test))));
         }
         return cases;
@@ -110,7 +111,8 @@ public final class CheckSettings implements Fuzzer {
      */
     private static boolean isOwn(Path schedule, ScenarioName scenario, Class<?> caller) {
         // If the file is missing or has no target, its test case reports the problem.
-        String target = Files.isRegularFile(schedule) ? Corpus.targetOf(schedule).orElse(scenario.id()) : scenario.id();
+        String target = Files.isRegularFile(schedule) ? RegressionSchedules.targetOf(schedule).orElse(scenario.id())
+                : scenario.id();
         if (scenario.isNamedBy(target) || ScenarioName.isOrphan(target, caller.getClassLoader())) {
             return true;
         }

@@ -31,14 +31,14 @@ final class FreshLoaderVerifier implements Verifier {
             Outcome outcome = new Replay(schedule, false, 1, false)
                     .run(target.target(), target.invariants()).outcome();
             if (outcome instanceof Outcome.Violated violated
-                    && violated.violation().sameShape(schedule.header().violation())) {
+                    && violated.violation().sameSignature(schedule.header().violation())) {
                 return Verification.CONFIRMED;
-            } else if (outcome instanceof Outcome.Rejected rejected && rejected.uncontrolled().exceedsLimit()) {
+            } else if (outcome instanceof Outcome.Unsupported rejected && rejected.uncontrolled().exceedsLimit()) {
                 // The limit depends on the machine, so reaching it does not disprove the violation.
                 return Verification.NONE;
             }
-            return outcome instanceof Outcome.Rejected rejected
-                    ? new Verification(Status.REJECTED, rejected.uncontrolled().what())
+            return outcome instanceof Outcome.Unsupported rejected
+                    ? new Verification(Status.UNSUPPORTED, rejected.uncontrolled().what())
                     : new Verification(Status.DIVERGED, "");
         } catch (Exception | HookError e) {
             return new Verification(Status.DIVERGED, e.toString());

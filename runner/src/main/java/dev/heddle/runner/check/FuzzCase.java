@@ -37,7 +37,7 @@ record FuzzCase(SearchSettings settings, ScenarioName scenario, LoadedScenario l
         if (plan.accepted().growing()) {
             log.note(plan.accepted().update(result.verdicts(), directory().getParent()));
         }
-        return new SearchJudge(result, values.get(Settings.CORPUS), values.get(Settings.KEEP))
+        return new SearchJudge(result, values.get(Settings.REGRESSIONS), values.get(Settings.KEEP))
                 .judge(new ScenarioSummary(result).saveIn(files));
     }
 

@@ -69,8 +69,8 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
             return CaseResult.failed(
                     List.of(violated.violation().headline(), "  when " + file + " is replayed" + how),
                     result.explanation(target).body(),
-                    CaseResult.replaying(command)).with(result.caveats().ofFind());
-        } else if (result.outcome() instanceof Outcome.Rejected rejected) {
+                    CaseResult.replaying(command)).with(result.caveats().ofFailure());
+        } else if (result.outcome() instanceof Outcome.Unsupported rejected) {
             return CaseResult.rejected(rejected.uncontrolled(), file.toString(), command);
         } else if (result.outcome() instanceof Outcome.Faulty faulty) {
             throw new UsageException(faulty.error().getMessage(), faulty.error());

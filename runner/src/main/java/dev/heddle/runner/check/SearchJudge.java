@@ -1,7 +1,7 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.harness.fuzz.CorpusPlace;
 import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.fuzz.RegressionFile;
 import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 /**
  * The rules that turn a search result into a test case result.
  *
- * @param corpus the directory in which the user keeps schedules
+ * @param regressions the directory in which the user keeps schedules
  * @param keep true to copy a failing schedule into that directory, false to show the command that copies it
  */
-public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
+public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
     private static final List<String> NOT_DETERMINISTIC = List.of(
             "The schedule does not reproduce this violation with freshly loaded classes: the actors are not"
                     + " deterministic.",
@@ -43,7 +43,7 @@ public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
             throw result.mistakes().get(0);
         }
         List<String> report = Stream.ofNullable(result.report()).map(file -> "look at it: " + file).toList();
-        return result.primary().map(find -> failure(find).with(result.caveats().ofFind()).with(report))
+        return result.primary().map(failing -> failure(failing).with(result.caveats().ofFailure()).with(report))
                 .orElseGet(() -> success(page));
     }
 
@@ -56,51 +56,52 @@ public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
         return CaseResult.passed(notes);
     }
 
-    private CaseResult failure(ScenarioFailure find) {
+    private CaseResult failure(ScenarioFailure failing) {
         ScenarioName scenario = ScenarioName.parse(result.options().header().target());
         long seed = result.options().header().seed();
         String origin = String.format(Locale.ROOT, "found by %s in execution %,d of seed %d", scenario.simpleName(),
-                find.find().execution(), seed);
-        if (find.uncontrolled() != null) {
-            return CaseResult.rejected(find.uncontrolled(), origin, find.replayCommand());
+                failing.find().execution(), seed);
+        if (failing.uncontrolled() != null) {
+            return CaseResult.rejected(failing.uncontrolled(), origin, failing.replayCommand());
         }
-        Violation violation = find.shortestViolation();
+        Violation violation = failing.shortestViolation();
         List<String> what = new ArrayList<>(List.of(violation.headline(), "  " + origin));
         violation.advice().lines().forEach(advice -> what.add("  " + advice));
-        if (find.schedule() == null) {
-            return CaseResult.failed(what, find.explanation().body(),
+        if (failing.schedule() == null) {
+            return CaseResult.failed(what, failing.explanation().body(),
                     List.of("the schedule could not be saved; it was printed to standard error instead"));
-        } else if (!find.replayable()) {
-            String output = find.verification().output();
+        } else if (!failing.replayable()) {
+            String output = failing.verification().output();
             return CaseResult.failed(what,
                     output.isEmpty() ? NOT_DETERMINISTIC : List.of("The replay of this find failed: " + output),
-                    List.of("the schedule: " + find.schedule()));
+                    List.of("the schedule: " + failing.schedule()));
         }
-        what.add("  " + length(find));
-        List<String> nextSteps = new ArrayList<>(keeping(find));
-        nextSteps.addAll(CaseResult.replaying(find.replayCommand()));
-        return CaseResult.failed(what, find.explanation().body(), nextSteps);
+        what.add("  " + length(failing));
+        List<String> nextSteps = new ArrayList<>(keeping(failing));
+        nextSteps.addAll(CaseResult.replaying(failing.replayCommand()));
+        return CaseResult.failed(what, failing.explanation().body(), nextSteps);
     }
 
-    private static String length(ScenarioFailure find) {
-        if (find.shortened()) {
-            Minimized minimized = find.minimized().minimized();
+    private static String length(ScenarioFailure failing) {
+        if (failing.shortened()) {
+            Minimized minimized = failing.minimized().minimized();
             return "minimized to " + minimized.execution().schedule().length() + ": from "
-                    + find.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "")
-                    + find.minimized().earlyEnd();
+                    + failing.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "")
+                    + failing.minimized().earlyEnd();
         }
-        boolean refused = find.minimized() != null && find.minimized().refusal() != null;
-        return "not minimized" + (refused ? ": " + find.minimized().refusal().message() : "");
+        boolean refused = failing.minimized() != null && failing.minimized().refusal() != null;
+        return "not minimized" + (refused ? ": " + failing.minimized().refusal().message() : "");
     }
 
     /** Saves a replayable failure as a regression schedule, or explains how to. Returns the lines to show the user. */
-    public List<String> keeping(ScenarioFailure find) {
-        String name = CorpusPlace.name(ScenarioName.parse(result.options().header().target()).type(),
-                find.shortestViolation().invariant(), result.options().header().seed());
+    public List<String> keeping(ScenarioFailure failing) {
+        String name = RegressionFile.name(ScenarioName.parse(result.options().header().target()).type(),
+                failing.shortestViolation().invariant(), result.options().header().seed());
         try {
-            return keeping(find.shortest(), CorpusPlace.of(corpus, name, Files.readString(find.shortest())));
+            return keeping(failing.shortest(),
+                    RegressionFile.of(regressions, name, Files.readString(failing.shortest())));
         } catch (IOException e) {
-            return List.of("cannot use the corpus " + corpus + ": " + FileErrors.words(e));
+            return List.of("cannot use the corpus " + regressions + ": " + FileErrors.words(e));
         }
     }
 
@@ -108,15 +109,15 @@ public record SearchJudge(FuzzResult result, Path corpus, boolean keep) {
      * Copies a schedule into the regression schedule directory, or returns the command that does so. Neither replaces
      * an existing file.
      */
-    private List<String> keeping(Path file, CorpusPlace place) throws IOException {
+    private List<String> keeping(Path file, RegressionFile place) throws IOException {
         if (place.kept()) {
             return List.of("it is in the corpus already: " + place.file());
         } else if (keep) {
-            Files.createDirectories(corpus);
+            Files.createDirectories(regressions);
             WholeFile.write(place.file(), Files.readAllBytes(file));
             return List.of("kept as " + place.file() + ": commit it, so that each build replays it first");
         }
-        String directory = Files.isDirectory(corpus) ? "" : "mkdir -p " + corpus + " && ";
+        String directory = Files.isDirectory(regressions) ? "" : "mkdir -p " + regressions + " && ";
         return List.of("keep it, so that each build replays it first:",
                 "  " + directory + "cp -i " + file + " " + place.file());
     }

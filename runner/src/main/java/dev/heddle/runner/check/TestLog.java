@@ -33,9 +33,9 @@ public final class TestLog extends StatusLog implements RunListener {
     }
 
     /** Reports a violation immediately, because minimizing it may take minutes. */
-    void found(ScenarioFailure find) {
-        if (find.violation() != null) {
-            print(test + ": " + find.violation().headline());
+    void found(ScenarioFailure failing) {
+        if (failing.violation() != null) {
+            print(test + ": " + failing.violation().headline());
         }
     }
 

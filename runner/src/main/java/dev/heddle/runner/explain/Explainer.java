@@ -33,7 +33,8 @@ public record Explainer(RunContext context, ResolvedTarget target, RunFiles file
 
     /** Explains a violation, and tells the listener at once. */
     public Explanation explain(Schedule schedule, Violation violation) {
-        Explanation explanation = context.unlessStopped(() -> target.explanation(schedule, violation)).orElse(interrupted(violation));
+        Explanation explanation =
+                context.unlessStopped(() -> target.explanation(schedule, violation)).orElse(interrupted(violation));
         context.listener().explained(explanation);
         return explanation;
     }
@@ -54,7 +55,8 @@ public record Explainer(RunContext context, ResolvedTarget target, RunFiles file
         Shown first = schedules.get(0);
         return save(name, () -> {
             List<RecordedExecution> executions = schedules.stream()
-                    .map(one -> RecordedReplay.of(one.name, one.schedule, target, one == first ? explanation : Explanation.NONE))
+                    .map(one -> RecordedReplay.of(one.name, one.schedule, target,
+                            one == first ? explanation : Explanation.NONE))
                     .filter(replay -> replay.result().outcome() instanceof Outcome.Violated)
                     .map(RecordedReplay::execution).toList();
             String command = context.verifier().command(first.file);

@@ -24,7 +24,7 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
         Target target = resolved.ofSize(nodes);
         Replay.Result result = Replay.recording(schedule).run(target, resolved.invariants());
         if (result.record() == null) {
-            throw new UncontrolledException(((Outcome.Rejected) result.outcome()).uncontrolled());
+            throw new UncontrolledException(((Outcome.Unsupported) result.outcome()).uncontrolled());
         }
         SpaceTime diagram = new SpaceTime(schedule, result.record(), result.outcome());
         Explanation told = explanation == null ? result.explanation(resolved) : explanation;

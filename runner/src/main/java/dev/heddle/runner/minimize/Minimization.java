@@ -26,7 +26,7 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
-import dev.heddle.runner.minimize.MinimizedFind.Refusal;
+import dev.heddle.runner.minimize.MinimizedFailure.Refusal;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.verify.ReplayCheck;
@@ -55,17 +55,18 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
      * @param origin the origin of the schedule, which the results inherit
      * @param number the 0-based index of the failure in its run
      */
-    public MinimizedFind run(Schedule schedule, ScheduleOrigin origin, int number) {
+    public MinimizedFailure run(Schedule schedule, ScheduleOrigin origin, int number) {
         context.listener().begins("minimizing");
         ProgressListener progress = new ProgressListener(schedule, origin, RunFiles.name("minimized", number, ""));
         try {
             return saved(progress, minimized(schedule, progress));
         } catch (UnreliableException e) {
             int exit = e.absent() ? ExitCode.NOT_REPRODUCED : ExitCode.DIVERGED;
-            return MinimizedFind.refused(new Refusal(exit, e.getMessage(), null), null);
+            return MinimizedFailure.refused(new Refusal(exit, e.getMessage(), null), null);
         } catch (UncontrolledException e) {
             String message = "while minimizing, " + e.behavior().what() + ": " + e.behavior().remedy();
-            return MinimizedFind.refused(new Refusal(ExitCode.REJECTED, message, e.behavior()), progress.saveBest());
+            return MinimizedFailure.refused(new Refusal(ExitCode.UNSUPPORTED, message, e.behavior()),
+                    progress.saveBest());
         }
     }
 
@@ -93,7 +94,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         return experiment;
     }
 
-    private MinimizedFind saved(ProgressListener progress, Minimized minimized) {
+    private MinimizedFailure saved(ProgressListener progress, Minimized minimized) {
         Execution smallest = minimized.execution();
         Path file = files.saveSchedule(progress.name + ".schedule", progress.text(smallest));
         context.listener().begins("explaining " + progress.name + ".schedule");
@@ -101,16 +102,16 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         Explainer explainer = new Explainer(context, target, files);
         Explanation explanation = explainer.explain(smallest.schedule(), smallest.violation());
         explainer.saveTrace(progress.name + ".trace", smallest.schedule(), explanation);
-        List<MinimizedFind.Other> others = new ArrayList<>();
+        List<MinimizedFailure.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {
-            others.add(new MinimizedFind.Other(other, files.saveNext("other", progress.text(other))));
+            others.add(new MinimizedFailure.Other(other, files.saveNext("other", progress.text(other))));
         }
         if (file == null || context.control().stopRequested()) {
-            return new MinimizedFind(minimized, file, explanation, others, Verification.NONE, null);
+            return new MinimizedFailure(minimized, file, explanation, others, Verification.NONE, null);
         }
         ReplayCheck.Verified verified = new ReplayCheck(context, target, files)
                 .verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule");
-        return new MinimizedFind(minimized, verified.file(), explanation, others, verified.result(), null);
+        return new MinimizedFailure(minimized, verified.file(), explanation, others, verified.result(), null);
     }
 
     private static Schedule recorded(Execution execution) {

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 /**
  * The result of a search.
  * @param evidence the facts that decide the verdict if there is no failure
- * @param finds the failures in the order of their executions
+ * @param failures the failures in the order of their executions
  */
 public record FuzzResult(
-        FuzzRun.Plan plan, ScenarioSearch.Result search, List<ScenarioFailure> finds, SearchEvidence evidence) {
+        FuzzRun.Plan plan, ScenarioSearch.Result search, List<ScenarioFailure> failures, SearchEvidence evidence) {
     public SearchOptions options() {
-        return plan.search();
+        return plan.options();
     }
 
     /** Returns the page about the primary failure, or null. */
@@ -39,19 +39,19 @@ public record FuzzResult(
 
     /** Returns the failure that decides the result of the run, if there is one. */
     public Optional<ScenarioFailure> primary() {
-        return primary(finds);
+        return primary(failures);
     }
 
-    static Optional<ScenarioFailure> primary(List<ScenarioFailure> finds) {
+    static Optional<ScenarioFailure> primary(List<ScenarioFailure> failures) {
         // A slower machine reaches a limit sooner, which must not hide a violation.
-        return finds.stream().min(Comparator.comparing(ScenarioFailure::exceedsLimit)
-                .thenComparingInt(find -> ExitCode.rank(find.exit())));
+        return failures.stream().min(Comparator.comparing(ScenarioFailure::exceedsLimit)
+                .thenComparingInt(failing -> ExitCode.rank(failing.exit())));
     }
 
     /** Returns a verdict for each failure, and one for all accepted failures if there are any. */
     public List<TestVerdict> verdicts() {
-        List<TestVerdict> verdicts = new ArrayList<>(finds.stream().map(ScenarioFailure::verdict).toList());
-        List<String> accepted = search.tally().extent().causes().keySet().stream().filter(plan::accepts).toList();
+        List<TestVerdict> verdicts = new ArrayList<>(failures.stream().map(ScenarioFailure::verdict).toList());
+        List<String> accepted = search.tally().statistics().causes().keySet().stream().filter(plan::accepts).toList();
         if (!accepted.isEmpty()) {
             verdicts.add(new TestVerdict(options().header().target(), "", TestVerdict.Kind.KNOWN,
                     new TestVerdict.Executions(0, 0, null, 0, false, Set.copyOf(accepted)),
@@ -67,49 +67,49 @@ public record FuzzResult(
 
     /** Returns the result of a search that has no failures, or only accepted ones, in a few words. */
     public String conclusion() {
-        return search.tally().extent().causes().isEmpty() ? "no violation" : "no other violation";
+        return search.tally().statistics().causes().isEmpty() ? "no violation" : "no other violation";
     }
 
     /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */
     public List<UsageException> mistakes() {
-        if (finds.isEmpty()) {
+        if (failures.isEmpty()) {
             Verdict verdict = Verdict.ofSearch(evidence);
             return verdict.passed() ? List.of() : List.of(new UsageException(verdict.reason()));
         }
-        return finds.stream().filter(find -> find.error() != null).map(FuzzResult::mistake).toList();
+        return failures.stream().filter(failing -> failing.error() != null).map(FuzzResult::mistake).toList();
     }
 
-    private static UsageException mistake(ScenarioFailure find) {
-        String schedule = find.schedule() == null
+    private static UsageException mistake(ScenarioFailure failing) {
+        String schedule = failing.schedule() == null
                 ? ""
-                : "; the schedule so far is " + find.schedule().toString().replace('\\', '/');
-        return new UsageException(find.error().getMessage() + schedule, find.error());
+                : "; the schedule so far is " + failing.schedule().toString().replace('\\', '/');
+        return new UsageException(failing.error().getMessage() + schedule, failing.error());
     }
 
     /** Returns lines about the extent of the search: its simulated time, and what it left unchecked or undecided. */
     public List<String> reach() {
-        List<String> lines = new ArrayList<>(List.of(search.tally().extent().line()));
+        List<String> lines = new ArrayList<>(List.of(search.tally().statistics().line()));
         if (exit() == ExitCode.OK && (options().run().limits().timed() || !idleFaults().isEmpty())) {
             lines.add(exercised());
         }
         if (exit() == ExitCode.OK && !evidence.gaps().isEmpty()) {
             lines.add("not checked: " + String.join("; ", evidence.gaps()));
         }
-        if (finds.isEmpty()) {
-            search.tally().extent().leaks().lines().forEach(leak -> lines.add("possible leak: " + leak));
+        if (failures.isEmpty()) {
+            search.tally().statistics().leaks().lines().forEach(leak -> lines.add("possible leak: " + leak));
             lines.addAll(caveats().lines());
         } else {
-            search.tally().extent().texts(Remark.Topic.REFUSED)
+            search.tally().statistics().texts(Remark.Topic.REFUSED)
                     .forEach(refusal -> lines.add("refused: the application " + refusal));
-            lines.addAll(caveats().ofFind());
+            lines.addAll(caveats().ofFailure());
         }
-        search.tally().extent().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
+        search.tally().statistics().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));
         return lines;
     }
 
     public Caveats caveats() {
-        Set<Remark> remarks = new HashSet<>(search.tally().extent().remarks().keySet());
+        Set<Remark> remarks = new HashSet<>(search.tally().statistics().remarks().keySet());
         remarks.addAll(search.code().remarks());
         return new Caveats(remarks);
     }
@@ -122,18 +122,18 @@ public record FuzzResult(
     /** Returns the names of the faults that were switched on, but never acted on the target. */
     public List<String> idleFaults() {
         return Faults.ids(options().settings().faults()).stream()
-                .filter(fault -> !search.tally().extent().texts(Remark.Topic.FAULT).contains(fault)).toList();
+                .filter(fault -> !search.tally().statistics().texts(Remark.Topic.FAULT).contains(fault)).toList();
     }
 
     private String exercised() {
         Tally tally = search.tally();
         List<String> on = Faults.ids(options().settings().faults());
-        List<String> acted = on.stream().filter(tally.extent().texts(Remark.Topic.FAULT)::contains).toList();
+        List<String> acted = on.stream().filter(tally.statistics().texts(Remark.Topic.FAULT)::contains).toList();
         List<String> off = new ArrayList<>(Faults.ids(Faults.all(options().header().network())));
         off.removeAll(on);
         return "exercised: " + Quantity.of(tally.commands(), "command") + " with "
-                + Quantity.of(tally.answers(), "answer") + "; " + (acted.isEmpty() ? "no faults"
-                        : String.join(", ", acted) + " in " + Quantity.of(tally.extent().withFaults(), "execution"))
+                + Quantity.of(tally.replies(), "answer") + "; " + (acted.isEmpty() ? "no faults"
+                        : String.join(", ", acted) + " in " + Quantity.of(tally.statistics().withFaults(), "execution"))
                 + (acted.equals(on) ? "" : "; switched on, but without effect: " + String.join(", ", idleFaults()))
                 + (off.isEmpty() ? "" : "; not exercised: " + String.join(", ", off));
     }

@@ -32,7 +32,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
             AcceptedFailures accepted) {
         /** Returns the listed failure signatures of the scenario. */
         public Set<String> listed() {
-            return accepted.signatures(search.header().target());
+            return accepted.signatures(options.header().target());
         }
 
         public boolean accepts(String signature) {

@@ -2,7 +2,7 @@ package dev.heddle.runner.pipeline;
 
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.ScheduleOrigin;
@@ -11,9 +11,9 @@ import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
 import dev.heddle.runner.minimize.Minimization;
-import dev.heddle.runner.minimize.MinimizedFind;
+import dev.heddle.runner.minimize.MinimizedFailure;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.save.FindFiles;
+import dev.heddle.runner.save.CounterexampleFiles;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.verdict.TestVerdict;
@@ -25,20 +25,20 @@ import java.util.stream.Stream;
 /** A failing execution of a scenario, with the results of the stages that it has passed. */
 public final class ScenarioFailure implements Counterexample {
     private final FuzzRun run;
-    private final Find find;
+    private final FailingExecution failing;
     /** All failures of the run, among which this one is numbered. */
     private final List<ScenarioFailure> all;
     private final Explainer explainer;
     private Path schedule;
     private Verification verification = Verification.NONE;
-    private MinimizedFind minimized;
+    private MinimizedFailure minimized;
     private Explanation explanation;
     private Path page;
 
-    ScenarioFailure(FuzzRun run, FindFiles.Saved saved, List<ScenarioFailure> all) {
+    ScenarioFailure(FuzzRun run, CounterexampleFiles.Saved saved, List<ScenarioFailure> all) {
         this.run = run;
         this.all = all;
-        find = saved.find();
+        failing = saved.failing();
         schedule = saved.schedule();
         explainer = new Explainer(run.context(), run.target(), run.files());
     }
@@ -47,7 +47,8 @@ public final class ScenarioFailure implements Counterexample {
     public boolean verify() {
         if (replayable()) {
             ReplayCheck.Verified verified = new ReplayCheck(run.context(), run.target(), run.files())
-                    .verify(schedule, find.schedule(), RunFiles.name("unrepeatable", all.indexOf(this), ".schedule"));
+                    .verify(schedule, failing.schedule(),
+                            RunFiles.name("unrepeatable", all.indexOf(this), ".schedule"));
             schedule = verified.file();
             verification = verified.result();
         }
@@ -59,14 +60,14 @@ public final class ScenarioFailure implements Counterexample {
     public void minimize() {
         if (replayable() && run.plan().minimizing() != null) {
             minimized = new Minimization(run.context(), run.target(), run.files(), run.plan().minimizing())
-                    .run(find.schedule(), ScheduleOrigin.FOUND, all.indexOf(this));
+                    .run(failing.schedule(), ScheduleOrigin.FOUND, all.indexOf(this));
         }
     }
 
     @Override
     public void explain() {
         if (!shortened()) {
-            explanation = explainer.explain(find.schedule(), violation());
+            explanation = explainer.explain(failing.schedule(), violation());
         }
     }
 
@@ -74,15 +75,15 @@ public final class ScenarioFailure implements Counterexample {
     public void save() {
         if (replayable()) {
             boolean primary = FuzzResult.primary(all).orElseThrow() == this;
-            Explainer.Shown found = new Explainer.Shown("found", find.schedule(), schedule);
+            Explainer.Shown found = new Explainer.Shown("found", failing.schedule(), schedule);
             page = explainer.savePage(primary ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
                     shortened() ? List.of(minimized.shown(), found) : List.of(found), explanation(),
-                    run.plan().search().keepGoing() ? RunSummary.SUMMARY : null);
+                    run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
         }
     }
 
-    public Find find() {
-        return find;
+    public FailingExecution find() {
+        return failing;
     }
 
     @Override
@@ -95,7 +96,7 @@ public final class ScenarioFailure implements Counterexample {
     }
 
     /** Returns the result of minimizing, or null if that was not tried. */
-    public MinimizedFind minimized() {
+    public MinimizedFailure minimized() {
         return minimized;
     }
 
@@ -111,12 +112,12 @@ public final class ScenarioFailure implements Counterexample {
 
     /** Returns the violation, or null. */
     public Violation violation() {
-        return find.outcome() instanceof Outcome.Violated violated ? violated.violation() : null;
+        return failing.outcome() instanceof Outcome.Violated violated ? violated.violation() : null;
     }
 
     /** Returns the target's uncontrolled behavior that ended the execution, or null. */
     public UncontrolledBehavior uncontrolled() {
-        return find.outcome() instanceof Outcome.Rejected rejected ? rejected.uncontrolled() : null;
+        return failing.outcome() instanceof Outcome.Unsupported rejected ? rejected.uncontrolled() : null;
     }
 
     boolean exceedsLimit() {
@@ -125,7 +126,7 @@ public final class ScenarioFailure implements Counterexample {
 
     /** Returns the error of the scenario's own code, or null. */
     public HookError error() {
-        return find.outcome() instanceof Outcome.Faulty faulty ? faulty.error() : null;
+        return failing.outcome() instanceof Outcome.Faulty faulty ? faulty.error() : null;
     }
 
     /** Returns one line about uncontrolled behavior, in the search or in the verifying replay, or null. */
@@ -138,7 +139,7 @@ public final class ScenarioFailure implements Counterexample {
         if (error() != null) {
             return ExitCode.USAGE;
         }
-        return uncontrolled() != null ? ExitCode.REJECTED : verification.exit();
+        return uncontrolled() != null ? ExitCode.UNSUPPORTED : verification.exit();
     }
 
     /** Returns true if a violation's schedule was saved and did not fail verification. */
@@ -170,10 +171,10 @@ public final class ScenarioFailure implements Counterexample {
     TestVerdict verdict() {
         String message = violation() != null ? shortestViolation().detail()
                 : error() != null ? error().getMessage() : uncontrolled().what();
-        String origin = "execution " + Quantity.of(find.execution());
+        String origin = "execution " + Quantity.of(failing.execution());
         return new TestVerdict(run.target().header().target(), violation() == null ? "" : violation().shape(),
-                exit() == ExitCode.REJECTED ? TestVerdict.Kind.REJECTED : TestVerdict.Kind.FAILED,
-                new TestVerdict.Executions(1, 1, find.execution(), 0, false), message,
+                exit() == ExitCode.UNSUPPORTED ? TestVerdict.Kind.UNSUPPORTED : TestVerdict.Kind.FAILED,
+                new TestVerdict.Executions(1, 1, failing.execution(), 0, false), message,
                 Stream.concat(Stream.of(origin), explanation().body().stream()).toList(),
                 schedule == null ? null : new TestVerdict.Saved(shortest(), page, replayCommand()));
     }

@@ -12,8 +12,8 @@ import dev.heddle.report.page.SourceListing;
 import dev.heddle.report.page.SummaryPage;
 import dev.heddle.report.page.UnreachedCode;
 import dev.heddle.runner.Verification;
-import dev.heddle.runner.minimize.MinimizedFind;
-import dev.heddle.runner.minimize.MinimizedFind.Other;
+import dev.heddle.runner.minimize.MinimizedFailure;
+import dev.heddle.runner.minimize.MinimizedFailure.Other;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
@@ -56,7 +56,7 @@ public record ScenarioSummary(FuzzResult result) {
                 + " \u00b7 " + Quantity.of(tally.executions(), "execution")
                 + String.format(Locale.ROOT, " in %.1f s", tally.nanos() / 1e9);
         boolean passed = result.exit() == ExitCode.OK;
-        String headline = !result.finds().isEmpty() ? Quantity.of(result.finds().size(), "kind") + " of failure"
+        String headline = !result.failures().isEmpty() ? Quantity.of(result.failures().size(), "kind") + " of failure"
                 : passed ? "No violation" : "Too little was checked";
         return new SummaryPage.Heading(subject, headline, passed);
     }
@@ -64,12 +64,12 @@ public record ScenarioSummary(FuzzResult result) {
     private List<Section> sections() {
         Tally tally = result.search().tally();
         List<SourceFile> sources = result.search().code().sources();
-        List<Section> sections = new ArrayList<>(result.finds().stream().map(ScenarioSummary::schedules).toList());
+        List<Section> sections = new ArrayList<>(result.failures().stream().map(ScenarioSummary::schedules).toList());
         if (!sources.isEmpty()) {
             sections.add(new UnreachedCode(result.search().code().summary(), sources));
         }
         Stream.of(new Section.Notes("Not covered", result.notCovered()),
-                new Section.Notes("Possible leaks", tally.extent().leaks().lines()),
+                new Section.Notes("Possible leaks", tally.statistics().leaks().lines()),
                 new Section.Notes("Data races that may be intended", result.caveats().races()))
                 .filter(notes -> !notes.lines().isEmpty()).forEach(sections::add);
         sections.add(new Section.Table("Properties", List.of("property", "executions that tested it"),
@@ -89,7 +89,7 @@ public record ScenarioSummary(FuzzResult result) {
     }
 
     private List<List<String>> counts(Remark.Topic topic, Collection<String> names) {
-        Map<Remark, Long> counts = result.search().tally().extent().remarks();
+        Map<Remark, Long> counts = result.search().tally().statistics().remarks();
         return names.stream().sorted().map(name -> List.of(name,
                 Optional.ofNullable(counts.get(new Remark(topic, name))).map(Quantity::of).orElse(""))).toList();
     }
@@ -98,7 +98,7 @@ public record ScenarioSummary(FuzzResult result) {
     private static Section schedules(ScenarioFailure failure) {
         Map<String, String> files = new LinkedHashMap<>();
         put(files, failure.schedule(), describe("found", failure.find().schedule(), failure.verification()));
-        MinimizedFind small = failure.minimized();
+        MinimizedFailure small = failure.minimized();
         if (small != null && small.minimized() != null) {
             put(files, small.schedule(),
                     describe("minimized", small.minimized().execution().schedule(), small.verification()));

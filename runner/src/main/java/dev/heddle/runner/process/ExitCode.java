@@ -10,11 +10,11 @@ public final class ExitCode {
     public static final int VIOLATION = 10;
     public static final int DIVERGED = 11;
     public static final int NOT_REPRODUCED = 12;
-    public static final int REJECTED = 13;
+    public static final int UNSUPPORTED = 13;
     public static final int INTERRUPTED = 130;
 
     private static final List<Integer> PRECEDENCE =
-            List.of(INTERRUPTED, INTERNAL, USAGE, REJECTED, DIVERGED, NOT_REPRODUCED, VIOLATION, OK);
+            List.of(INTERRUPTED, INTERNAL, USAGE, UNSUPPORTED, DIVERGED, NOT_REPRODUCED, VIOLATION, OK);
 
     private ExitCode() {}
 
@@ -30,7 +30,7 @@ public final class ExitCode {
             case VIOLATION -> "violation";
             case DIVERGED -> "diverged";
             case NOT_REPRODUCED -> "not-reproduced";
-            case REJECTED -> "rejected";
+            case UNSUPPORTED -> "rejected";
             case INTERRUPTED -> "interrupted";
             default -> "error";
         };

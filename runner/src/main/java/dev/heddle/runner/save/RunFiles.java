@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The files of one run. If its directory cannot be written any more, the system's temporary directory is used; if that fails
- * too, schedules are printed, so that no failure is lost.
+ * The files of one run. If its directory cannot be written any more, the system's temporary directory is used; if that
+ * fails too, schedules are printed, so that no failure is lost.
  */
 public final class RunFiles {
     private final Consumer<String> notes;

@@ -43,7 +43,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     private String orders() {
         List<Integer> counts = verdicts.stream()
                 .filter(verdict -> verdict.outcome() != Kind.SKIPPED
-                        && verdict.outcome().ignoringAcceptance() != Kind.REJECTED)
+                        && verdict.outcome().ignoringAcceptance() != Kind.UNSUPPORTED)
                 .map(verdict -> verdict.executions().count()).filter(count -> count > 0).sorted().toList();
         if (counts.isEmpty()) {
             return "";

@@ -51,11 +51,11 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
     /**
      * Parses a schedule that is embedded in another file.
      *
-     * @param place the location to show in error messages
+     * @param location the location to show in error messages
      */
-    public static Schedule parse(String place, String text) {
+    public static Schedule parse(String location, String text) {
         try {
-            return ScheduleFormat.parse(text, place, Faults.VOCABULARY);
+            return ScheduleFormat.parse(text, location, Faults.VOCABULARY);
         } catch (ScheduleException e) {
             throw new UsageException(e.getMessage(), e);
         }
@@ -87,7 +87,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
         try {
             return work.get();
         } catch (Replayer.UnknownNodeException e) {
-            throw new UsageException(place(e.event()) + ": " + e.getMessage() + e.hint(), e);
+            throw new UsageException(location(e.event()) + ": " + e.getMessage() + e.hint(), e);
         } catch (IllegalArgumentException | HookError e) {
             throw new UsageException(name + ": " + e.getMessage(), e);
         }
@@ -114,7 +114,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
     }
 
     /** Returns the location of an event as {@code file:line}. */
-    public String place(int event) {
+    public String location(int event) {
         return name + ":" + line(event);
     }
 

@@ -51,7 +51,7 @@ public final class MergedSearch implements Distribution {
         } else {
             missing.ifPresent(clause -> notes.accept(clause + "; those shards may contain an earlier failure"));
         }
-        return new RepeatedFinds(failures);
+        return new RepeatedFailures(failures);
     }
 
     private static List<Long> failingExecutions(List<TestVerdict> verdicts) {

@@ -3,7 +3,7 @@ package dev.heddle.runner.search;
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.fuzz.Search;
 import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.SearchResult;
@@ -12,7 +12,7 @@ import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.save.FindFiles;
+import dev.heddle.runner.save.CounterexampleFiles;
 import dev.heddle.runner.save.RunFiles;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 public final class ScenarioSearch {
     private final RunContext context;
     private final ResolvedTarget target;
-    private final FindFiles files;
+    private final CounterexampleFiles files;
     private final Distribution distribution;
     private final Optional<CodeUnderTest> code;
     private long nanosToFailure;
@@ -38,12 +38,13 @@ public final class ScenarioSearch {
      * @param tally the counts of all processes
      * @param nanosToFailure the time until the first failure, or until the end if there is none
      */
-    public record Result(List<FindFiles.Saved> failures, Tally tally, long nanosToFailure, ReachedCode code) {}
+    public record Result(List<CounterexampleFiles.Saved> failures, Tally tally, long nanosToFailure,
+            ReachedCode code) {}
 
     public ScenarioSearch(RunContext context, ResolvedTarget target, RunFiles files, Distribution distribution) {
         this.context = context;
         this.target = target;
-        this.files = new FindFiles(files);
+        this.files = new CounterexampleFiles(files);
         this.distribution = distribution;
         code = target.source().factory().code();
     }
@@ -53,7 +54,7 @@ public final class ScenarioSearch {
         Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted);
         context.control().onStop(search::stop);
         SearchResult own = runOrSaveAndThrow(search);
-        List<FindFiles.Saved> failures = files.save(own.finds());
+        List<CounterexampleFiles.Saved> failures = files.save(own.failures());
         // Analyzing the lines takes a second, and says little about a search that its first failure has cut short.
         ReachedCode reached = failures.isEmpty() || options.keepGoing() ? reached(own.tally()) : ReachedCode.NONE;
         Tally total = context.control().stopRequested() ? own.tally() : distribution.total(own.tally());
@@ -65,9 +66,9 @@ public final class ScenarioSearch {
 
     private SearchResult runOrSaveAndThrow(Search search) {
         try {
-            return search.run(() -> observe(search.finds(), search.tally()));
+            return search.run(() -> observe(search.failures(), search.tally()));
         } catch (Throwable e) {
-            files.save(search.finds()).stream().map(FindFiles.Saved::schedule).filter(Objects::nonNull)
+            files.save(search.failures()).stream().map(CounterexampleFiles.Saved::schedule).filter(Objects::nonNull)
                     .forEach(file -> context.listener().note("found before the following error: " + file));
             if (e.getCause() instanceof UsageException || e.getCause() instanceof UncontrolledException) {
                 throw (RuntimeException) e.getCause();
@@ -78,7 +79,7 @@ public final class ScenarioSearch {
         }
     }
 
-    private void observe(List<Find> failures, Tally tally) {
+    private void observe(List<FailingExecution> failures, Tally tally) {
         if (nanosToFailure == 0 && !failures.isEmpty()) {
             nanosToFailure = tally.nanos();
         }

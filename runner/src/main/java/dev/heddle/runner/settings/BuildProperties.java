@@ -1,6 +1,6 @@
 package dev.heddle.runner.settings;
 
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -106,7 +106,7 @@ public final class BuildProperties {
         for (String property : new TreeSet<>(properties)) {
             String name = property.startsWith(Setting.PREFIX) ? property.substring(Setting.PREFIX.length()) : null;
             if (name != null && !known.contains(name)) {
-                throw new UsageException("unknown property -D" + property + Likeness.nearest(name, known)
+                throw new UsageException("unknown property -D" + property + Similarity.nearest(name, known)
                         .map(near -> "; did you mean -D" + Setting.PREFIX + near + "?")
                         .orElse("; docs/settings.md lists all settings"));
             }
@@ -119,7 +119,7 @@ public final class BuildProperties {
         if (variable.toUpperCase(Locale.ROOT).startsWith(prefix) && !OTHER_VARIABLES.contains(variable)) {
             List<String> known = Settings.all().stream().map(one -> one.name().toUpperCase(Locale.ROOT)).toList();
             Optional<String> near =
-                    Likeness.nearest(variable.substring(prefix.length()).toUpperCase(Locale.ROOT), known);
+                    Similarity.nearest(variable.substring(prefix.length()).toUpperCase(Locale.ROOT), known);
             near.map(prefix::concat).filter(meant -> !meant.equals(variable)).ifPresent(meant -> {
                 throw new UsageException("unknown environment variable " + variable + "; did you mean " + meant + "?");
             });

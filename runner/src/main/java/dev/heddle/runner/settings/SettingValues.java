@@ -113,7 +113,7 @@ public final class SettingValues {
 
     /** Reads the accepted failures. A file that the user names must exist, unless it is going to be written. */
     public AcceptedFailures accepted() {
-        Path file = find(Settings.ACCEPT).orElse(get(Settings.CORPUS).resolve(AcceptedFailures.FILE_NAME));
+        Path file = find(Settings.ACCEPT).orElse(get(Settings.REGRESSIONS).resolve(AcceptedFailures.FILE_NAME));
         if (has(Settings.ACCEPT) && !get(Settings.WRITE_ACCEPTED) && !Files.exists(file)) {
             throw new UsageException(spelling(Settings.ACCEPT) + ": cannot read " + file + ": no such file");
         }

@@ -140,7 +140,7 @@ public final class Settings {
             "The number of workers, which does not change the result. Default: all cores, but 1 for a"
                     + " scenario within a test.");
 
-    public static final Setting<Path> CORPUS = add("corpus", new Role(BOTH, PROCESS),
+    public static final Setting<Path> REGRESSIONS = add("regressions", new Role(BOTH, PROCESS),
             DIRECTORY.withDefault("src/test/heddle"),
             "The directory of the schedules that you keep, which builds and existing tests replay first.");
 

@@ -24,7 +24,7 @@ final class ClassRun {
     private final BooleanSupplier stopped;
     private final ClassSearch search;
     private final ClassVerdicts verdicts;
-    private final PlainResults plain;
+    private final NormalResults plain;
 
     /** The same orders with fresh classes, which run only after a failure that does not repeat. */
     private final ClassSearch repetition;
@@ -36,7 +36,7 @@ final class ClassRun {
     private volatile long judgedFailures;
 
     /** @param stopped returns true if the run has to end early */
-    ClassRun(TestSelection selection, FailureFiles files, PlainResults.Runs plainRuns, BooleanSupplier stopped) {
+    ClassRun(TestSelection selection, FailureFiles files, NormalResults.Runs normalRuns, BooleanSupplier stopped) {
         this.selection = selection;
         this.files = files;
         this.stopped = stopped;
@@ -44,9 +44,9 @@ final class ClassRun {
         verdicts = new ClassVerdicts(selection, files, stopped);
         repetition = new ClassSearch(selection, files.options(), stopped);
         repeatedVerdicts = new ClassVerdicts(selection, files, stopped);
-        Map<TestSelection, Map<String, PlainRun.Result>> compared = new HashMap<>();
-        plain = new PlainResults(
-                (tests, reason, limit) -> compared.computeIfAbsent(tests, any -> plainRuns.run(tests, reason, limit)));
+        Map<TestSelection, Map<String, NormalRun.Result>> compared = new HashMap<>();
+        plain = new NormalResults(
+                (tests, reason, limit) -> compared.computeIfAbsent(tests, any -> normalRuns.run(tests, reason, limit)));
     }
 
     String className() {
@@ -57,13 +57,13 @@ final class ClassRun {
         return search.remarks;
     }
 
-    ClassSearch.Outlook outlook() {
-        return broken == null ? search.outlook() : search.outlook().ended();
+    ClassSearch.ClassProgress classProgress() {
+        return broken == null ? search.classProgress() : search.classProgress().ended();
     }
 
     /** Returns true if a failure should be explained before the class gets further schedules. */
     boolean hasNewFailure() {
-        return files.options().plan().isTimed() && outlook().settledFailures() > judgedFailures;
+        return files.options().plan().isTimed() && classProgress().settledFailures() > judgedFailures;
     }
 
     /** @throws UsageException if the classpath is not usable, or a schedule that is replayed does not fit */
@@ -78,7 +78,7 @@ final class ClassRun {
 
     /** Returns the verdicts of the orders so far, and saves their failures. A class that cannot be run has failed. */
     List<TestVerdict> judge(TestExecutor executor) {
-        judgedFailures = outlook().settledFailures();
+        judgedFailures = classProgress().settledFailures();
         try {
             return broken == null ? compared(executor) : List.of(notRun(selection, broken));
         } catch (RuntimeException | LinkageError | HookError e) {
@@ -92,7 +92,7 @@ final class ClassRun {
         if (!result.repeatable() && !stopped.getAsBoolean()) {
             // Another class may have caused the failure, through the static state of a library.
             executor.reload();
-            for (int i = repetition.outlook().orders(); i < search.outlook().orders(); i++) {
+            for (int i = repetition.classProgress().interleavings(); i < search.classProgress().interleavings(); i++) {
                 repetition.run(executor, i);
             }
             result = repeatedVerdicts.of(repetition, executor);

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
  * Thread-safe.
  *
  * <p>Without a time limit, classes run in sequence, and idle workers share the orders of the last ones. With a time
- * limit, all default schedules come first. The next order then goes to the class that has had the least time for each test
- * that may still turn out to be flaky, and a class whose orders repeat each other gets less.
+ * limit, all default schedules come first. The next order then goes to the class that has had the least time for each
+ * test that may still turn out to be flaky, and a class whose orders repeat each other gets less.
  */
 final class ClassScheduler {
     /** The least remaining time for which a class gets another worker, which first has to load the class. */
@@ -27,7 +27,7 @@ final class ClassScheduler {
 
     private static final long POLL_MILLIS = 100;
 
-    private final OrderPlan plan;
+    private final InterleavingPlan plan;
     private final BooleanSupplier stopped;
     private final LongSupplier clock;
     private final List<Entry> entries = new ArrayList<>();
@@ -55,13 +55,13 @@ final class ClassScheduler {
             this.queue = queue;
         }
 
-        ClassSearch.Outlook outlook() {
-            return run.outlook();
+        ClassSearch.ClassProgress classProgress() {
+            return run.classProgress();
         }
     }
 
     /** @param clock returns the real time in nanoseconds */
-    ClassScheduler(List<ClassRun> runs, OrderPlan plan, BooleanSupplier stopped, LongSupplier clock) {
+    ClassScheduler(List<ClassRun> runs, InterleavingPlan plan, BooleanSupplier stopped, LongSupplier clock) {
         this.plan = plan;
         this.stopped = stopped;
         this.clock = clock;
@@ -108,10 +108,10 @@ final class ClassScheduler {
     private void finish(Work done) {
         long startNanos = handedOutNanos.remove(done);
         Entry entry = entries.stream().filter(one -> one.run == done.run()).findFirst().orElseThrow();
-        if (done instanceof RunOrder order) {
+        if (done instanceof RunOrder interleaving) {
             entry.workers--;
             // The first order has to load the classes, which says nothing about the cost of the others.
-            entry.spentNanos += order.number() == 0 ? 0 : clock.getAsLong() - startNanos;
+            entry.spentNanos += interleaving.number() == 0 ? 0 : clock.getAsLong() - startNanos;
         } else if (((Judge) done).last()) {
             entries.remove(entry);
         } else {
@@ -139,7 +139,7 @@ final class ClassScheduler {
     }
 
     private boolean hasEnded(Entry entry) {
-        return stopped.getAsBoolean() || !entry.queue.hasNext() || entry.outlook().over();
+        return stopped.getAsBoolean() || !entry.queue.hasNext() || entry.classProgress().over();
     }
 
     private boolean canRun(Entry entry) {
@@ -150,14 +150,15 @@ final class ClassScheduler {
                 ? entry.queue.nanosLeft()
                 : (long) ((double) entry.spentNanos / Math.max(1, entry.queue.taken())
                         * (plan.executions() - entry.queue.taken()));
-        return entry.workers == 0 || entry.outlook().orders() > 0 && nanosOfRest > WORTH_SHARING_NANOS;
+        return entry.workers == 0 || entry.classProgress().interleavings() > 0 && nanosOfRest > WORTH_SHARING_NANOS;
     }
 
     private static double timePerOpenTest(Entry entry) {
-        ClassSearch.Outlook outlook = entry.outlook();
-        double repetition = (outlook.orders() + 1.0) / (outlook.distinctOrders() + 1.0);
+        ClassSearch.ClassProgress classProgress = entry.classProgress();
+        double repetition = (classProgress.interleavings() + 1.0) / (classProgress.distinctSchedules() + 1.0);
         double expectedNanos =
-                entry.spentNanos * (1 + (double) entry.workers / Math.max(1, outlook.orders())) + entry.workers;
-        return expectedNanos * repetition * repetition / Math.max(1, outlook.openTests());
+                entry.spentNanos * (1 + (double) entry.workers / Math.max(1, classProgress.interleavings()))
+                        + entry.workers;
+        return expectedNanos * repetition * repetition / Math.max(1, classProgress.openTests());
     }
 }

@@ -27,10 +27,10 @@ import java.util.stream.Stream;
  */
 final class ClassSearch {
     /** The number of further schedules for a test that has only exceeded a limit. Each may take seconds. */
-    private static final int ORDERS_AFTER_EXCESS = 3;
+    private static final int SCHEDULES_AFTER_EXCESS = 3;
 
     /** The number of orders after which a test that has failed in all of them is not expected to pass. */
-    static final int FEWEST_ORDERS = 20;
+    static final int FEWEST_SCHEDULES = 20;
 
     /** The number of orders in a row that repeat earlier ones, after which a class with a time limit ends. */
     private static final int MAX_REPETITIONS = 1_000;
@@ -57,13 +57,13 @@ final class ClassSearch {
     private final Map<Integer, Trial> uncounted = new HashMap<>();
     private final Set<Long> fingerprints = new HashSet<>();
     private TestSelection selection;
-    private int orders;
+    private int interleavings;
     private int repetitions;
     private long spentNanos;
     /** The executor of the thread that holds the lock. */
     private TestExecutor executor;
 
-    private volatile Outlook outlook = new Outlook(0, 0, 0, 0, 0, 0, false);
+    private volatile ClassProgress classProgress = new ClassProgress(0, 0, 0, 0, 0, 0, false);
     /** The tests that the next order is expected to run. */
     private volatile TestSelection upcoming;
     /** The variables that several threads have touched in the default schedule. */
@@ -76,11 +76,13 @@ final class ClassSearch {
      * @param settledFailures the tests that are known to be flaky, or have failed in many schedules
      * @param over true if the class needs no further order
      */
-    record Outlook(
-            int orders, int distinctOrders, int tests, long openTests, long failingTests, long settledFailures,
+    record ClassProgress(
+            int interleavings, int distinctSchedules, int tests, long openTests, long failingTests,
+            long settledFailures,
             boolean over) {
-        Outlook ended() {
-            return new Outlook(orders, distinctOrders, tests, openTests, failingTests, settledFailures, true);
+        ClassProgress ended() {
+            return new ClassProgress(interleavings, distinctSchedules, tests, openTests, failingTests, settledFailures,
+                    true);
         }
     }
 
@@ -91,8 +93,8 @@ final class ClassSearch {
         signatures = new TestSignatures(options.classes());
     }
 
-    Outlook outlook() {
-        return outlook;
+    ClassProgress classProgress() {
+        return classProgress;
     }
 
     /** Runs an order. Order 0 includes the kept schedules, and must have ended before another begins. Thread-safe. */
@@ -102,17 +104,17 @@ final class ClassSearch {
         synchronized (this) {
             executor = own;
             uncounted.put(number, trial);
-            for (; uncounted.containsKey(orders); orders++) {
-                Trial early = uncounted.remove(orders);
-                if (orders == 0) {
+            for (; uncounted.containsKey(interleavings); interleavings++) {
+                Trial early = uncounted.remove(interleavings);
+                if (interleavings == 0) {
                     begin();
                 } else if (!isOver()) {
-                    execute(orders, early);
+                    execute(interleavings, early);
                 }
             }
             spentNanos += WallClock.nanos() - startNanos;
             upcoming = selected(leftOut());
-            outlook = newOutlook();
+            classProgress = newProgress();
         }
     }
 
@@ -147,13 +149,14 @@ final class ClassSearch {
         }
     }
 
-    private Outlook newOutlook() {
+    private ClassProgress newProgress() {
         long failing = tallies.values().stream().filter(tally -> tally.failing != null).count();
         long settled = tallies.values().stream().filter(TestTally::isSettledFailure).count();
         long open = openTests().size();
         boolean exhausted = options.plan().isTimed() && (open == 0 || repetitions >= MAX_REPETITIONS);
         int tests = tallies.size() - (tallies.containsKey(TestProgress.FIXTURE) ? 1 : 0);
-        return new Outlook(orders, fingerprints.size(), tests, open, failing, settled, isOver() || exhausted);
+        return new ClassProgress(interleavings, fingerprints.size(), tests, open, failing, settled,
+                isOver() || exhausted);
     }
 
     private Set<String> openTests() {
@@ -170,8 +173,8 @@ final class ClassSearch {
                 .forEach(test -> tally(test).skipped = offered.contains(test));
         retired.forEach(this::rejectOtherInvocations);
         retired.keySet().stream().filter(retried::add).forEach(this::lookForQuickPass);
-        boolean outOfTime = options.plan().isTimed() && options.plan().executions() > 1 && orders == 1
-                && !outlook.over() && !stopped.getAsBoolean();
+        boolean outOfTime = options.plan().isTimed() && options.plan().executions() > 1 && interleavings == 1
+                && !classProgress.over() && !stopped.getAsBoolean();
         Set<String> neglected = outOfTime ? openTests() : Set.of();
         tallies.forEach((test, tally) -> tally.neglected = neglected.contains(test));
         return new LinkedHashMap<>(tallies);
@@ -193,15 +196,15 @@ final class ClassSearch {
     }
 
     private void replayIfSelected(Schedule kept) {
-        TestSelection subject = Order.subject(kept.header());
+        TestSelection subject = Interleaving.subject(kept.header());
         for (String test : subject.tests()) {
             if (subject.className().equals(selection.className()) && selection.includes(test)) {
-                Trial trial = executor.replay(Order.of(kept), test);
+                Trial trial = executor.replay(Interleaving.of(kept), test);
                 if (trial.tests().contains(test) || trial.passed(test)) {
                     tally(test).addKept(test, trial);
                     if (trial.passed(test) && options.plan().executions() > 0
                             && options.known().lists(subject.className() + "#" + test)) {
-                        confirmFix(test, trial.order().selection());
+                        confirmFix(test, trial.interleaving().selection());
                     }
                 } else if (trial.tests().contains(TestProgress.FIXTURE)) {
                     tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, trial);
@@ -221,7 +224,8 @@ final class ClassSearch {
      */
     private void confirmFix(String test, TestSelection tests) {
         Set<String> variables = Set.of();
-        for (int i = 0; i < OrderPlan.EXECUTIONS && tally(test).failing == null && !stopped.getAsBoolean(); i++) {
+        for (int i = 0; i < InterleavingPlan.EXECUTIONS && tally(test).failing == null && !stopped.getAsBoolean();
+                i++) {
             Trial trial =
                     executor.search(fixed(tests), test, new NumberedExecution(options.plan().seed(), i), variables);
             variables = i == 0 ? trial.shared() : variables;
@@ -231,8 +235,8 @@ final class ClassSearch {
         }
     }
 
-    private Order fixed(TestSelection tests) {
-        return Order.fixed(tests, options.plan().beginsAt());
+    private Interleaving fixed(TestSelection tests) {
+        return Interleaving.fixed(tests, options.plan().beginsAt());
     }
 
     private boolean isOver() {
@@ -252,7 +256,7 @@ final class ClassSearch {
         boolean again = true;
         while (again && !stopped.getAsBoolean()) {
             TestSelection next = selected(leftOut);
-            trial = trial == null && early != null && early.order().selection().equals(next)
+            trial = trial == null && early != null && early.interleaving().selection().equals(next)
                     ? early
                     : search(executor, next, number);
             TestProgress progress = trial.progress();
@@ -290,7 +294,7 @@ final class ClassSearch {
         if (!selection.tests().isEmpty()) {
             return false;
         }
-        Order listing = fixed(selection.with(List.of(TestSelection.LIST)));
+        Interleaving listing = fixed(selection.with(List.of(TestSelection.LIST)));
         selection = selection.with(executor.replay(listing, "").progress().planned());
         return !selection.tests().isEmpty();
     }
@@ -301,10 +305,10 @@ final class ClassSearch {
      */
     private void lookForQuickPass(String test) {
         TestTally tally = tally(test);
-        int orders = tally.rejection != null || test.equals(TestProgress.FIXTURE)
+        int interleavings = tally.rejection != null || test.equals(TestProgress.FIXTURE)
                 ? 0
-                : Math.min(ORDERS_AFTER_EXCESS, options.plan().executions() - 1);
-        for (int i = 1; i <= orders && tally.passing == null && !stopped.getAsBoolean(); i++) {
+                : Math.min(SCHEDULES_AFTER_EXCESS, options.plan().executions() - 1);
+        for (int i = 1; i <= interleavings && tally.passing == null && !stopped.getAsBoolean(); i++) {
             NumberedExecution execution = new NumberedExecution(options.plan().seed(), i);
             executor.passesQuickly(fixed(selection.with(List.of(test))), test, execution)
                     .ifPresent(trial -> tally.add(test, trial, (int) execution.number()));

@@ -110,8 +110,8 @@ final class ClassVerdicts {
     }
 
     private static TestVerdict afterFixture(TestVerdict fixture, TestVerdict own) {
-        if (fixture.outcome() == Kind.REJECTED) {
-            return own.with(Kind.REJECTED, Reason.FIXTURE_REJECTED);
+        if (fixture.outcome() == Kind.UNSUPPORTED) {
+            return own.with(Kind.UNSUPPORTED, Reason.FIXTURE_UNSUPPORTED);
         }
         return own.outcome() == Kind.SKIPPED ? own.with(Kind.SKIPPED, Reason.FIXTURE_FAILED) : own;
     }
@@ -125,7 +125,7 @@ final class ClassVerdicts {
             }
         }
         if (tally.rejection != null) {
-            return of(test, Kind.REJECTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
+            return of(test, Kind.UNSUPPORTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
                     List.of("fix: " + tally.rejection.remedy()));
         }
         AcceptedFailures known = files.options().known();
@@ -135,7 +135,7 @@ final class ClassVerdicts {
         }
         if (tally.executions == 0 && tally.passing != null && tally.passing.unreached() != null) {
             return of(test, Kind.PASSED, tally, "", List.of("the schedule no longer fits: the code has not reached "
-                    + tally.passing.unreached().place() + " as it did; search again to confirm a fix"));
+                    + tally.passing.unreached().location() + " as it did; search again to confirm a fix"));
         }
         UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
         return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "",
@@ -180,7 +180,7 @@ final class ClassVerdicts {
                     + "; fix that failure, or write the list again");
         }
         List<Remark> remarks = failing.progress().remarks();
-        details.addAll(new Caveats(Set.copyOf(remarks)).ofFind());
+        details.addAll(new Caveats(Set.copyOf(remarks)).ofFailure());
         // The plain runtime does not look for races, and lacks Heddle's servers, so its result would say nothing.
         if (!passes && tally.rejection == null && tally.executions > 0 && !failing.failures().get(test).isRace()
                 && Remark.Topic.CONTAINER.textsIn(remarks).isEmpty()) {
@@ -189,7 +189,8 @@ final class ClassVerdicts {
                 && !test.equals(TestProgress.FIXTURE)) {
             // Only a run without Heddle could tell a livelock from a test that needs more time.
             details.set(0, failure.neutralLine());
-            return of(test, Kind.REJECTED, tally, "exceeds a limit of Heddle, and cannot run without Heddle", details);
+            return of(test, Kind.UNSUPPORTED, tally, "exceeds a limit of Heddle, and cannot run without Heddle",
+                    details);
         }
         boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
         Kind outcome = passes && files.options().accepts(tally) ? Kind.KNOWN : flaky ? Kind.FLAKY : Kind.FAILED;
@@ -204,8 +205,9 @@ final class ClassVerdicts {
         } else if (tally.failures < tally.executions) {
             return "fails in " + Quantity.of(tally.failures) + " of " + Quantity.of(tally.executions, "order");
         }
-        String orders = tally.executions == 1 ? "the default schedule" : "all " + Quantity.of(tally.executions, "order");
-        return "fails in " + orders + (passes ? ", but passes in others" : "");
+        String interleavings =
+                tally.executions == 1 ? "the default schedule" : "all " + Quantity.of(tally.executions, "order");
+        return "fails in " + interleavings + (passes ? ", but passes in others" : "");
     }
 
     private TestVerdict of(String test, Kind outcome, TestTally tally, String message, List<String> details) {

@@ -78,7 +78,7 @@ public final class EmbeddedSuite {
      */
     public static List<TestVerdict> withAcceptedTestsRun(
             Class<?> type, List<String> tests, List<TestVerdict> verdicts) {
-        return new PlainResults(new PlainRun(TestClasses.of(type), TestLog::print)::run)
+        return new NormalResults(new NormalRun(TestClasses.of(type), TestLog::print)::run)
                 .withAcceptedTestsRun(verdicts, new TestSelection(type.getName(), tests));
     }
 
@@ -134,7 +134,7 @@ public final class EmbeddedSuite {
         BuildDirectory directory = build.directory();
         directory.begin(build.shard(), own.keySet());
         Map<String, List<TestVerdict>> judged = new TreeMap<>();
-        simulate(classes, OrderPlan.EXECUTIONS, build, new SuiteRun.Verdicts() {
+        simulate(classes, InterleavingPlan.EXECUTIONS, build, new SuiteRun.Verdicts() {
             @Override
             public void ofClass(String className, List<TestVerdict> verdicts) {
                 Class<?> type = own.get(className);
@@ -195,7 +195,7 @@ public final class EmbeddedSuite {
 
     /** Returns the lines about a test. Those of an unsupported test say how to accept it. */
     public static List<String> lines(TestVerdict verdict) {
-        return verdict.outcome() == TestVerdict.Kind.REJECTED
+        return verdict.outcome() == TestVerdict.Kind.UNSUPPORTED
                 ? Stream.concat(verdict.lines().stream(), Stream.of("  " + Verdict.howToAccept(ACCEPT))).toList()
                 : verdict.lines();
     }

@@ -31,14 +31,14 @@ record FailureFiles(SuiteOptions options, Consumer<String> notes) {
     }
 
     static Schedule schedule(String test, Trial failing) {
-        Schedule schedule = failing.order().schedule(test);
+        Schedule schedule = failing.interleaving().schedule(test);
         String shape = failing.failures().get(test).violation().shape();
         List<String> servers = Remark.Topic.SERVER.textsIn(failing.progress().remarks());
         return new Schedule(schedule.header().withViolation(shape).withServers(servers), schedule.events());
     }
 
     private RunFiles files(Schedule schedule) {
-        String className = Order.subject(schedule.header()).className();
+        String className = Interleaving.subject(schedule.header()).className();
         return RunFiles.in(options.out().resolve(className.replace('$', '.')), schedule.header(), notes);
     }
 

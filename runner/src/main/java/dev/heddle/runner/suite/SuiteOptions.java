@@ -4,7 +4,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.save.AcceptedFailures;
-import dev.heddle.runner.schedule.Corpus;
+import dev.heddle.runner.schedule.RegressionSchedules;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param replayCommand returns the command that replays a saved schedule
  */
 public record SuiteOptions(
-        TestClasses classes, OrderPlan plan, List<Schedule> kept, AcceptedFailures known, Path out,
+        TestClasses classes, InterleavingPlan plan, List<Schedule> kept, AcceptedFailures known, Path out,
         Function<Path, String> replayCommand) {
     public SuiteOptions {
         kept = Stream.concat(kept.stream(), known.schedules().stream()).toList();
@@ -32,17 +32,18 @@ public record SuiteOptions(
     public static SuiteOptions of(
             TestClasses classes, SettingValues values, Path out, Function<Path, String> replayCommand) {
         Optional<Schedule> only = values.find(Settings.SCHEDULE).map(file -> read(file.toString()));
-        long executions = values.withDefaultLimit(Settings.EXECUTIONS, OrderPlan.EXECUTIONS).limit(Settings.EXECUTIONS);
-        OrderPlan plan = new OrderPlan(values.seed(), values.find(Settings.BEGINS_AT).orElse(null),
+        long executions =
+                values.withDefaultLimit(Settings.EXECUTIONS, InterleavingPlan.EXECUTIONS).limit(Settings.EXECUTIONS);
+        InterleavingPlan plan = new InterleavingPlan(values.seed(), values.find(Settings.BEGINS_AT).orElse(null),
                 only.isPresent() ? 0 : (int) Math.min(executions, Integer.MAX_VALUE), values.limit(Settings.TIME));
-        List<Schedule> kept = only.map(List::of).orElseGet(() -> corpus(values.get(Settings.CORPUS)));
+        List<Schedule> kept = only.map(List::of).orElseGet(() -> regressions(values.get(Settings.REGRESSIONS)));
         return new SuiteOptions(
                 classes, plan, kept, only.isPresent() ? AcceptedFailures.NONE : values.accepted(), out, replayCommand);
     }
 
     /** Returns the schedules of tests in a directory, which need not exist. */
-    private static List<Schedule> corpus(Path directory) {
-        return new Corpus(directory, TestSource::names).schedules().stream()
+    private static List<Schedule> regressions(Path directory) {
+        return new RegressionSchedules(directory, TestSource::names).schedules().stream()
                 .map(file -> ScheduleFile.read(file.toString()).schedule())
                 .filter(schedule -> TestSource.names(schedule.header().target())).toList();
     }
@@ -63,7 +64,7 @@ public record SuiteOptions(
 
     /** Returns the test that a schedule is about. */
     public static TestSelection subject(Schedule schedule) {
-        return Order.subject(schedule.header());
+        return Interleaving.subject(schedule.header());
     }
 
     /** Returns true if all failures of a test are accepted. */

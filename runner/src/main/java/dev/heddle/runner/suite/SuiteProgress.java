@@ -9,22 +9,22 @@ import java.util.concurrent.TimeUnit;
  * The state of a running suite.
  *
  * @param done the share of the work that is done, from 0 to 1
- * @param orders the number of orders of whole classes
+ * @param interleavings the number of orders of whole classes
  * @param nanosLeft the remaining real time; negative if it is unknown or used up
  */
-record SuiteProgress(double done, long tests, long orders, long failing, long nanosLeft) {
+record SuiteProgress(double done, long tests, long interleavings, long failing, long nanosLeft) {
     private static final int BAR_WIDTH = 20;
 
-    static SuiteProgress of(List<ClassRun> runs, OrderPlan plan, long spentNanos) {
-        List<ClassSearch.Outlook> outlooks = runs.stream().map(ClassRun::outlook).toList();
+    static SuiteProgress of(List<ClassRun> runs, InterleavingPlan plan, long spentNanos) {
+        List<ClassSearch.ClassProgress> outlooks = runs.stream().map(ClassRun::classProgress).toList();
         double done = plan.isTimed() ? Math.min(1, (double) spentNanos / plan.nanos()) : outlooks.stream()
-                .mapToDouble(one -> one.over() ? 1 : (double) one.orders() / Math.max(1, plan.executions()))
+                .mapToDouble(one -> one.over() ? 1 : (double) one.interleavings() / Math.max(1, plan.executions()))
                 .average().orElse(1);
         // The first orders are slow, because classes are loaded, so an early estimate would be far too high.
         long estimateNanos = done < 0.1 ? -1 : (long) (spentNanos * (1 - done) / done);
-        return new SuiteProgress(done, outlooks.stream().mapToLong(ClassSearch.Outlook::tests).sum(),
-                outlooks.stream().mapToLong(ClassSearch.Outlook::orders).sum(),
-                outlooks.stream().mapToLong(ClassSearch.Outlook::failingTests).sum(),
+        return new SuiteProgress(done, outlooks.stream().mapToLong(ClassSearch.ClassProgress::tests).sum(),
+                outlooks.stream().mapToLong(ClassSearch.ClassProgress::interleavings).sum(),
+                outlooks.stream().mapToLong(ClassSearch.ClassProgress::failingTests).sum(),
                 plan.isTimed() ? plan.nanos() - spentNanos : estimateNanos);
     }
 
@@ -33,7 +33,7 @@ record SuiteProgress(double done, long tests, long orders, long failing, long na
         int filled = (int) (done * BAR_WIDTH);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nanosLeft);
         return "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + Quantity.of(tests, "test") + ", "
-                + Quantity.of(orders, "order") + (failing == 0 ? "" : ", " + Quantity.of(failing) + " failing")
+                + Quantity.of(interleavings, "order") + (failing == 0 ? "" : ", " + Quantity.of(failing) + " failing")
                 + (nanosLeft <= 0 ? "" : String.format(Locale.ROOT, ", %d:%02d left", seconds / 60, seconds % 60));
     }
 }

@@ -31,7 +31,7 @@ public final class SuiteRun {
     private final RunControl control;
     /** The idle executors, which later runs may use; null if each run has its own. */
     private final Queue<TestExecutor> spare;
-    private final PlainRun plain;
+    private final NormalRun plain;
     private final Queue<Judged> judged = new ConcurrentLinkedQueue<>();
     private boolean acceptsUnsupported;
 
@@ -59,7 +59,7 @@ public final class SuiteRun {
         this.listener = listener;
         this.control = control;
         this.spare = spare;
-        plain = new PlainRun(options.classes(), listener::note);
+        plain = new NormalRun(options.classes(), listener::note);
     }
 
     /** Sets whether unsupported tests are accepted, so that they do not fail the run. Returns this run. */
@@ -113,8 +113,8 @@ public final class SuiteRun {
         ClassScheduler.Work work = null;
         try {
             while ((work = scheduler.next(work)) != null) {
-                if (work instanceof ClassScheduler.RunOrder order) {
-                    order.run().runOrder(executor, order.number());
+                if (work instanceof ClassScheduler.RunOrder interleaving) {
+                    interleaving.run().runOrder(executor, interleaving.number());
                 } else if (work instanceof ClassScheduler.Judge judge) {
                     List<TestVerdict> verdicts =
                             judge.run().judge(executor).stream().map(one -> one.accepting(acceptsUnsupported)).toList();

@@ -23,7 +23,7 @@ final class TestCounterexample implements Counterexample {
     private final String test;
     private final TestTally tally;
     private final FailureFiles files;
-    private final OrderPlan plan;
+    private final InterleavingPlan plan;
     private final TestReplays replays;
     private final List<String> remarks = new ArrayList<>();
     private Path schedule;
@@ -61,7 +61,7 @@ final class TestCounterexample implements Counterexample {
             return false;
         }
         // A replay that a stop has cut short proves nothing.
-        repeats = executor.isStopped() || executor.replay(tally.failing.order(), test).failed(test)
+        repeats = executor.isStopped() || executor.replay(tally.failing.interleaving(), test).failed(test)
                 || executor.isStopped();
         return repeats;
     }
@@ -72,7 +72,7 @@ final class TestCounterexample implements Counterexample {
             lookForPass();
             minimized = isolate() && record(replays.shortest(examples.failing), this::failsAlike);
             if (!minimized) {
-                record(examples.failing.order(), trial -> trial.failed(test));
+                record(examples.failing.interleaving(), trial -> trial.failed(test));
             }
         });
         if (!inTime) {
@@ -87,21 +87,22 @@ final class TestCounterexample implements Counterexample {
     /** Looks for a passing execution if the search has tried only a few. */
     private void lookForPass() {
         if (tally.isOpen()) {
-            TestSelection all = examples.failing.order().selection();
+            TestSelection all = examples.failing.interleaving().selection();
             // The other tests of a large class would take most of the time.
             TestSelection alone = all.with(List.of(test));
-            boolean failsAlone = failsAlike(executor.replay(Order.fixed(alone, plan.beginsAt()), test));
-            examples = search(failsAlone ? alone : all, ClassSearch.FEWEST_ORDERS, examples);
+            boolean failsAlone = failsAlike(executor.replay(Interleaving.fixed(alone, plan.beginsAt()), test));
+            examples = search(failsAlone ? alone : all, ClassSearch.FEWEST_SCHEDULES, examples);
         }
     }
 
     /** Leaves out the other tests of the class if possible. Returns false if the schedule is not to be minimized. */
     private boolean isolate() {
         if (examples.passing != null && !tally.kept && !test.equals(TestProgress.FIXTURE)) {
-            int executions = plan.isTimed() ? Math.max(OrderPlan.EXECUTIONS, tally.executions) : plan.executions();
-            Examples alone = search(examples.failing.order().selection().with(List.of(test)),
-                    Math.max(ClassSearch.FEWEST_ORDERS, executions), new Examples(null, null));
-            if (alone.isComplete() && tally.executions == 1 && !alone.failing.order().deviations().isEmpty()) {
+            int executions =
+                    plan.isTimed() ? Math.max(InterleavingPlan.EXECUTIONS, tally.executions) : plan.executions();
+            Examples alone = search(examples.failing.interleaving().selection().with(List.of(test)),
+                    Math.max(ClassSearch.FEWEST_SCHEDULES, executions), new Examples(null, null));
+            if (alone.isComplete() && tally.executions == 1 && !alone.failing.interleaving().deviations().isEmpty()) {
                 // Only the default schedule was asked for, so the failure of another would explain the wrong thing.
                 return false;
             }
@@ -112,7 +113,7 @@ final class TestCounterexample implements Counterexample {
 
     /** Runs executions until the test has both passed, and failed in the same way as before. */
     private Examples search(TestSelection selection, int executions, Examples known) {
-        Order fixed = Order.fixed(selection, examples.failing.order().beginsAt());
+        Interleaving fixed = Interleaving.fixed(selection, examples.failing.interleaving().beginsAt());
         Examples found = known;
         for (int i = 0; i < executions && !found.isComplete(); i++) {
             NumberedExecution execution = new NumberedExecution(plan.seed(), i);
@@ -128,8 +129,8 @@ final class TestCounterexample implements Counterexample {
     }
 
     /** Records a schedule, and saves it as the shortest. Returns false if it does not fail while it is recorded. */
-    private boolean record(Order order, Predicate<Trial> fails) {
-        TestExecutor.Recorded recorded = executor.record(order, test);
+    private boolean record(Interleaving interleaving, Predicate<Trial> fails) {
+        TestExecutor.Recorded recorded = executor.record(interleaving, test);
         if (fails.test(recorded.trial())) {
             shortest = recorded;
             schedule = files.saveSchedule(test, recorded.trial());
@@ -145,13 +146,14 @@ final class TestCounterexample implements Counterexample {
     }
 
     private void narrate(Trial failing) {
-        Order order = failing.order();
-        if (examples.passing != null && order.deviations().isEmpty()
-                && executor.replay(order.withSeed(examples.passing.order().seed()), test).passed(test)) {
+        Interleaving interleaving = failing.interleaving();
+        if (examples.passing != null && interleaving.deviations().isEmpty()
+                && executor.replay(interleaving.withSeed(examples.passing.interleaving().seed()), test).passed(test)) {
             remarks.add("It passes in the same order with another seed: the result depends on random numbers, or on"
                     + " the order of a hash table.");
         }
-        explanation = Narrator.tell(replays, null, order.schedule(test), failing.failures().get(test).violation());
+        explanation =
+                Narrator.tell(replays, null, interleaving.schedule(test), failing.failures().get(test).violation());
         failing.failedBefore(test).ifPresent(
                 first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
     }

@@ -1,7 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.PlainClassLoader;
@@ -105,7 +105,7 @@ public final class TestDiscovery {
                     .map(type -> name.contains(".") ? type : type.substring(type.lastIndexOf('.') + 1)).toList();
             throw matching.isEmpty()
                     ? new UsageException(
-                            "there is no class '" + name + "' on the classpath" + Likeness.hint(name, known))
+                            "there is no class '" + name + "' on the classpath" + Similarity.hint(name, known))
                     : noTests(matching.get(0));
         }
         return withTests;

@@ -66,9 +66,9 @@ final class TestExecutor implements AutoCloseable {
     private BooleanSupplier tooLate = () -> false;
 
     /** The coordinator of the last execution, which the next one reuses if it runs the same tests at the same date. */
-    private record Opened(Order first, String focus, TestProgram program, Coordinator coordinator) {
-        boolean canRun(Order order) {
-            return first.selection().equals(order.selection()) && first.timing().equals(order.timing());
+    private record Opened(Interleaving first, String focus, TestProgram program, Coordinator coordinator) {
+        boolean canRun(Interleaving interleaving) {
+            return first.selection().equals(interleaving.selection()) && first.timing().equals(interleaving.timing());
         }
     }
 
@@ -86,25 +86,25 @@ final class TestExecutor implements AutoCloseable {
      * @param shared the variables at which to aim preemptions. An executor does not learn them from its own earlier
      *     executions, because an order would then depend on the worker that runs it.
      */
-    Trial search(Order fixed, String focus, NumberedExecution execution, Set<String> shared) {
+    Trial search(Interleaving fixed, String focus, NumberedExecution execution, Set<String> shared) {
         if (execution.number() == 0) {
             // Watching the accesses reveals which variables are shared.
             return run(fixed, focus, StepListener.NONE, world -> world.deviations().watch());
         }
-        Order order = fixed.withSeed(NodeRandom.seedOfExecution(execution.seed(), execution.number()));
+        Interleaving interleaving = fixed.withSeed(NodeRandom.seedOfExecution(execution.seed(), execution.number()));
         long seed = execution.rng().nextLong();
-        TestProgram program = open(order, focus).program;
-        return run(order, focus, StepListener.NONE, world -> {
+        TestProgram program = open(interleaving, focus).program;
+        return run(interleaving, focus, StepListener.NONE, world -> {
             world.preemptions().sharedVariables().addAll(shared);
             world.deviations().search(new RandomDeviations(world, seed, program.progress()::count));
         });
     }
 
     /**
-     * Runs an execution of a search with a third of the default schedule's limits. Returns the trial if the test has passed
-     * within them, and so is clearly not just slow.
+     * Runs an execution of a search with a third of the default schedule's limits. Returns the trial if the test has
+     * passed within them, and so is clearly not just slow.
      */
-    Optional<Trial> passesQuickly(Order fixed, String test, NumberedExecution execution) {
+    Optional<Trial> passesQuickly(Interleaving fixed, String test, NumberedExecution execution) {
         hurried = true;
         try {
             return Optional.of(search(fixed, "", execution, Set.of()))
@@ -115,18 +115,18 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /** Repeats an execution. Ignores deviations whose steps do not occur. */
-    Trial replay(Order order, String focus) {
-        return replay(order, focus, StepListener.NONE);
+    Trial replay(Interleaving interleaving, String focus) {
+        return replay(interleaving, focus, StepListener.NONE);
     }
 
-    Trial replay(Order order, String focus, StepListener listener) {
-        return run(order, focus, listener, world -> {});
+    Trial replay(Interleaving interleaving, String focus, StepListener listener) {
+        return run(interleaving, focus, listener, world -> {});
     }
 
     /** Repeats an execution, and records its steps. */
-    Recorded record(Order order, String focus) {
+    Recorded record(Interleaving interleaving, String focus) {
         ExecutionRecorder recorder = new ExecutionRecorder();
-        return new Recorded(replay(order, focus, recorder), recorder.record());
+        return new Recorded(replay(interleaving, focus, recorder), recorder.record());
     }
 
     /** Returns the lines of a source file such as {@code CartTest.java}, or none. */
@@ -164,16 +164,16 @@ final class TestExecutor implements AutoCloseable {
     record Recorded(Trial trial, ExecutionRecord record) {}
 
     /** @param afterBoot called when the process exists, but has not run yet */
-    private Trial run(Order order, String focus, StepListener listener, Consumer<World> afterBoot) {
+    private Trial run(Interleaving interleaving, String focus, StepListener listener, Consumer<World> afterBoot) {
         if (tooLate.getAsBoolean()) {
             throw new CancellationException();
         }
-        Opened own = open(order, focus);
+        Opened own = open(interleaving, focus);
         TestProgram program = own.program;
         Coordinator coordinator = own.coordinator;
         History history = coordinator.world().history();
         long stepsBefore = history.steps();
-        ScheduleReplay replay = ScheduleReplay.lenient(order.events());
+        ScheduleReplay replay = ScheduleReplay.lenient(interleaving.events());
         long[] sequence = {0};
         Strategy strategy = world -> {
             if (history.current() instanceof Pending last && history.steps() > stepsBefore) {
@@ -189,13 +189,14 @@ final class TestExecutor implements AutoCloseable {
         };
         // An execution that is given up before its start must not show the results of the last one.
         program.begin(() -> 0);
-        runWithinLimits(() -> coordinator.run(order.seed(), strategy, listener), own, order.seed());
+        runWithinLimits(() -> coordinator.run(interleaving.seed(), strategy, listener), own, interleaving.seed());
         if (opened == own) {
             program.progress().remark(coordinator.world().port().takeRemarks());
             program.progress().remark(loader.code().remarks());
         }
         List<Event> chosen = coordinator.world().deviations().chosen();
-        return new Trial(chosen.isEmpty() ? order : order.with(chosen), program.progress(), failures(program),
+        return new Trial(chosen.isEmpty() ? interleaving : interleaving.with(chosen), program.progress(),
+                failures(program),
                 history.steps() - stepsBefore,
                 31 * sequence[0] + chosen.stream().filter(Preempt.class::isInstance).toList().hashCode(),
                 // The code of an abandoned execution may still be running.
@@ -205,7 +206,7 @@ final class TestExecutor implements AutoCloseable {
 
     private void runWithinLimits(Callable<Outcome> execution, Opened own, long seed) {
         try {
-            if (HangGuard.call(execution, measures(own, seed), stopped) instanceof Outcome.Rejected rejected) {
+            if (HangGuard.call(execution, measures(own, seed), stopped) instanceof Outcome.Unsupported rejected) {
                 abandon(own, progress -> progress.abandoned(rejected.uncontrolled()));
             }
         } catch (UncontrolledException hung) {
@@ -269,14 +270,14 @@ final class TestExecutor implements AutoCloseable {
         loader = null;
     }
 
-    private Opened open(Order order, String focus) {
-        if (opened == null || !opened.canRun(order) || !opened.focus.equals(focus)) {
+    private Opened open(Interleaving interleaving, String focus) {
+        if (opened == null || !opened.canRun(interleaving) || !opened.focus.equals(focus)) {
             closeCoordinator();
             load();
-            TestProgram program = loader.program(order.selection());
+            TestProgram program = loader.program(interleaving.selection());
             Target target = loader.target(program, focus);
-            RunOptions options = OPTIONS.withTiming(order.timing());
-            opened = new Opened(order, focus, program, new Coordinator(target, target.invariants(), options));
+            RunOptions options = OPTIONS.withTiming(interleaving.timing());
+            opened = new Opened(interleaving, focus, program, new Coordinator(target, target.invariants(), options));
         }
         return opened;
     }

@@ -40,29 +40,29 @@ final class TestReplays implements Experiment, Replays {
     }
 
     /** Returns an order with fewer deviations in which the test fails in the same way. */
-    Order shortest(Trial failing) {
+    Interleaving shortest(Trial failing) {
         Set<StepId> steps = new LinkedHashSet<>();
-        Trial fixed = executor.replay(failing.order().with(List.of()), test, (action, world) -> {
+        Trial fixed = executor.replay(failing.interleaving().with(List.of()), test, (action, world) -> {
             if (action instanceof Pending pending && pending.id() != null) {
                 steps.add(pending.id());
             }
         });
         passed = fixed.passed(test);
-        return fixed.failedAs(failing, test) ? fixed.order() : Order.of(Minimizer.shrink(this,
+        return fixed.failedAs(failing, test) ? fixed.interleaving() : Interleaving.of(Minimizer.shrink(this,
                 Passes.ofTest(List.copyOf(steps)), execution(failing),
                 Math.min(MAX_REPLAYS, MAX_STEPS / Math.max(1, failing.steps()))).schedule());
     }
 
     private Execution execution(Trial trial) {
         passed |= trial.passed(test);
-        Schedule schedule = trial.order().schedule(test);
+        Schedule schedule = trial.interleaving().schedule(test);
         return !trial.failed(test) ? null : new Execution(List.of(TestProgram.NODE), schedule,
                 trial.failures().get(test).violation(), Collections.nCopies(schedule.events().size(), Step.UNRELATED));
     }
 
     @Override
     public Execution run(Candidate candidate) {
-        return execution(executor.replay(Order.of(candidate.schedule()), test));
+        return execution(executor.replay(Interleaving.of(candidate.schedule()), test));
     }
 
     @Override
@@ -72,11 +72,11 @@ final class TestReplays implements Experiment, Replays {
 
     @Override
     public Outcome run(Schedule schedule, StepListener listener) {
-        Trial trial = executor.replay(Order.of(schedule), test, listener);
+        Trial trial = executor.replay(Interleaving.of(schedule), test, listener);
         if (trial.failed(test)) {
             return new Outcome.Violated(trial.failures().get(test).violation());
         }
-        return trial.passed(test) ? new Outcome.Passed() : new Outcome.Rejected(trial.rejection(test));
+        return trial.passed(test) ? new Outcome.Passed() : new Outcome.Unsupported(trial.rejection(test));
     }
 
     /** Leaves the executor open, because it belongs to the worker. */

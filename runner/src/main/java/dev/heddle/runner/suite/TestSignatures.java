@@ -29,7 +29,7 @@ final class TestSignatures {
     /** Returns the signature of a test that has failed in a trial. */
     FailureSignature of(Trial trial, String test) {
         TestFailure failure = trial.failures().get(test);
-        if (trial.excess(test) != null || failure.place().isEmpty()) {
+        if (trial.excess(test) != null || failure.location().isEmpty()) {
             // A watchdog stops a test at an arbitrary line.
             return new FailureSignature(failure.type(), List.of(), List.of(), List.of());
         }
@@ -37,14 +37,14 @@ final class TestSignatures {
         if (thrown instanceof DataRace.DataRaceError error) {
             return new FailureSignature(failure.type(), List.of(), List.of(error.race().id()), List.of());
         }
-        String testClass = trial.order().selection().className() + "$";
+        String testClass = trial.interleaving().selection().className() + "$";
         List<String> lines = CauseChain.distinct(thrown).stream()
                 .flatMap(cause -> Stream.of(cause.getStackTrace()))
                 .filter(frame -> failure.isAt(frame) || (frame.getClassName() + "$").startsWith(testClass))
                 .filter(frame -> frame.getLineNumber() > 0)
                 .map(frame -> locations.computeIfAbsent(frame, this::location)).distinct().toList();
         return new FailureSignature(
-                failure.type(), lines.isEmpty() ? List.of(failure.place()) : lines, List.of(), List.of());
+                failure.type(), lines.isEmpty() ? List.of(failure.location()) : lines, List.of(), List.of());
     }
 
     private String location(StackTraceElement frame) {

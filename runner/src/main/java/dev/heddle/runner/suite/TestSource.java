@@ -23,7 +23,7 @@ public final class TestSource implements TargetSource {
 
     /** @param target a name for which {@link #names} is true */
     public TestSource(String target, List<Path> classPath) {
-        subject = Order.subject(Header.of(target, 1, 0));
+        subject = Interleaving.subject(Header.of(target, 1, 0));
         this.classPath = classPath;
         if (subject.tests().isEmpty()) {
             throw new UsageException("the target '" + target + "' names no test; write test:CLASS#TEST");
@@ -33,7 +33,7 @@ public final class TestSource implements TargetSource {
 
     /** Returns true if the name of a target stands for a test. */
     public static boolean names(String target) {
-        return target.startsWith(Order.TARGET);
+        return target.startsWith(Interleaving.TARGET);
     }
 
     @Override
@@ -49,7 +49,7 @@ public final class TestSource implements TargetSource {
         return new TargetFactory() {
             @Override
             public List<Option> options() {
-                return List.of(new Option(Order.WITH, "class", "run the other tests of the class too"));
+                return List.of(new Option(Interleaving.WITH, "class", "run the other tests of the class too"));
             }
 
             @Override
@@ -64,7 +64,7 @@ public final class TestSource implements TargetSource {
 
             @Override
             public Target create(int nodes, NetworkKind network, List<String> bugs, SortedMap<String, String> options) {
-                return loader.target(loader.program(Order.selection(subject, options)), subject.tests().get(0));
+                return loader.target(loader.program(Interleaving.selection(subject, options)), subject.tests().get(0));
             }
         };
     }

@@ -98,7 +98,7 @@ final class TestTally {
      * failure settles nothing, because further schedules may show another.
      */
     boolean isSettledFailure() {
-        return failing != null && !isListed() && (passing != null || executions >= ClassSearch.FEWEST_ORDERS);
+        return failing != null && !isListed() && (passing != null || executions >= ClassSearch.FEWEST_SCHEDULES);
     }
 
     /** Returns true if further schedules may change the outcome. */

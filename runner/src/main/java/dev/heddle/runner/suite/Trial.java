@@ -20,7 +20,8 @@ import java.util.Set;
  * @param unreached a preemption of the order whose place the code has not reached, or null
  */
 record Trial(
-        Order order, TestProgress progress, Map<String, TestFailure> failures, long steps, long fingerprint,
+        Interleaving interleaving, TestProgress progress, Map<String, TestFailure> failures, long steps,
+        long fingerprint,
         Set<String> shared, Preempt unreached) {
     /** Returns true if a test has passed. The fixture passes unless it reports a failure. */
     boolean passed(String test) {
@@ -57,7 +58,7 @@ record Trial(
 
     /** Returns true if a test has failed with the same type of exception, at the same line, as in another trial. */
     boolean failedAs(Trial other, String test) {
-        return failed(test) && failures.get(test).violation().sameShape(other.failures.get(test).violation());
+        return failed(test) && failures.get(test).violation().sameSignature(other.failures.get(test).violation());
     }
 
     /** Returns the first test that failed, if that is not the given one. */

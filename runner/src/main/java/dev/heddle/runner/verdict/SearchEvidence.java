@@ -1,6 +1,6 @@
 package dev.heddle.runner.verdict;
 
-import dev.heddle.harness.fuzz.Extent;
+import dev.heddle.harness.fuzz.SearchStatistics;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Remark;
@@ -52,62 +52,62 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     private Optional<String> notStarted() {
-        long count = extent().count(ExecutionEnd.NOT_STARTED);
+        long count = statistics().count(ExecutionEnd.NOT_STARTED);
         return when(isAtLeastHalf(count),
                 inSome(count, "a server never accepted clients") + "; check its arguments and files");
     }
 
     private Optional<String> notUp() {
-        return extent().remarks().keySet().stream().filter(remark -> remark.topic() == Topic.NOT_UP)
-                .filter(remark -> extent().count(remark)
-                        >= extent().count(new Remark(Topic.CAME_UP, remark.subject(), "")))
-                .map(remark -> remark.subject() + " did not come up in " + share(extent().count(remark)) + ": "
+        return statistics().remarks().keySet().stream().filter(remark -> remark.topic() == Topic.NOT_UP)
+                .filter(remark -> statistics().count(remark)
+                        >= statistics().count(new Remark(Topic.CAME_UP, remark.subject(), "")))
+                .map(remark -> remark.subject() + " did not come up in " + share(statistics().count(remark)) + ": "
                         + remark.text())
                 .findFirst();
     }
 
     /** Faults may keep some processes from coming up, but not all of them in every execution. */
     private Optional<String> heldBack() {
-        return extent().remarks().keySet().stream()
-                .filter(remark -> remark.topic() == Topic.HELD_BACK && extent().texts(Topic.CAME_UP).isEmpty())
+        return statistics().remarks().keySet().stream()
+                .filter(remark -> remark.topic() == Topic.HELD_BACK && statistics().texts(Topic.CAME_UP).isEmpty())
                 .map(remark -> remark.subject() + " never came up: " + remark.text()).findFirst();
     }
 
     private Optional<String> notReady() {
-        long count = extent().count(ExecutionEnd.NOT_STARTED) + extent().count(ExecutionEnd.NOT_READY);
+        long count = statistics().count(ExecutionEnd.NOT_STARTED) + statistics().count(ExecutionEnd.NOT_READY);
         return when(isAtLeastHalf(count), inSome(count, "the condition of readyWhen never became true")
                 + "; correct it, or fix the application's start");
     }
 
     private Optional<String> unmetRequirement() {
-        return extent().remarks().keySet().stream().filter(remark -> remark.topic() == Topic.REQUIRED)
-                .filter(remark -> extent().count(new Remark(Topic.MET, remark.subject(), "")) == 0)
+        return statistics().remarks().keySet().stream().filter(remark -> remark.topic() == Topic.REQUIRED)
+                .filter(remark -> statistics().count(new Remark(Topic.MET, remark.subject(), "")) == 0)
                 .map(Remark::text).findFirst();
     }
 
     private Optional<String> unfinishedWork() {
-        return extent().remarks().keySet().stream()
-                .filter(remark -> remark.topic() == Topic.UNFINISHED && isAtLeastHalf(extent().count(remark)))
-                .map(remark -> "in " + share(extent().count(remark)) + ", " + remark.text()).findFirst();
+        return statistics().remarks().keySet().stream()
+                .filter(remark -> remark.topic() == Topic.UNFINISHED && isAtLeastHalf(statistics().count(remark)))
+                .map(remark -> "in " + share(statistics().count(remark)) + ", " + remark.text()).findFirst();
     }
 
     private Optional<String> onlyErrors() {
-        return when(tally.answers() > 0 && extent().texts(Topic.SERVED).isEmpty(),
-                "the application served no client: all of " + Quantity.of(tally.answers(), "answer") + " were errors or"
+        return when(tally.replies() > 0 && statistics().texts(Topic.SERVED).isEmpty(),
+                "the application served no client: all of " + Quantity.of(tally.replies(), "answer") + " were errors or"
                         + " redirects, such as an HTTP status 404 or 302; send a request that succeeds, or add"
                         + " Property.staysAvailable for an explanation");
     }
 
     private Optional<String> ignoredCommands() {
-        return when(tally.commands() > 0 && tally.answers() == 0 && extent().texts(Topic.HANDLED).isEmpty()
-                && extent().count(ExecutionEnd.FIND) == 0,
+        return when(tally.commands() > 0 && tally.replies() == 0 && statistics().texts(Topic.HANDLED).isEmpty()
+                && statistics().count(ExecutionEnd.FIND) == 0,
                 "the application handled none of " + Quantity.of(tally.commands(), "command") + "; check that their"
                         + " receiver runs and takes them, or add Property.repliesToEachCommand for an explanation");
     }
 
     private Optional<String> nothingToCheck() {
         // Any violation that did not end the search was accepted.
-        if (extent().count(ExecutionEnd.FIND) == tally.executions()) {
+        if (statistics().count(ExecutionEnd.FIND) == tally.executions()) {
             return Optional.of(NOTHING + "every execution ended at an accepted failure; fix that bug first");
         }
         List<Invariant> decisive = properties().isEmpty() ? selected : properties();
@@ -129,7 +129,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         long decided = count(Topic.CHECKED, property);
         long undecided = count(Topic.UNDECIDED, property);
         // An execution that ends before its recovery phase cannot tell whether the property would have applied.
-        long settled = extent().count(ExecutionEnd.RECOVERY_PHASE) + extent().count(ExecutionEnd.STUCK);
+        long settled = statistics().count(ExecutionEnd.RECOVERY_PHASE) + statistics().count(ExecutionEnd.STUCK);
         long unsettled = property.within() != null && target.preferences().settleShare() >= 1
                 ? tally.executions() - Math.max(settled, decided)
                 : 0;
@@ -168,7 +168,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     private Stream<String> remarksOn(Invariant invariant, Topic topic) {
-        return extent().remarks().keySet().stream()
+        return statistics().remarks().keySet().stream()
                 .filter(remark -> remark.topic() == topic && remark.subject().equals(invariant.id())).map(Remark::text);
     }
 
@@ -186,7 +186,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         }
         if (tally.commands() == 0 && !target.needsNoCommands()) {
             clauses.add("clients issued no commands");
-        } else if (tally.commands() > 0 && tally.answers() == 0) {
+        } else if (tally.commands() > 0 && tally.replies() == 0) {
             clauses.add("answers, because none of " + Quantity.of(tally.commands(), "command") + " was answered");
         }
         selected.stream().filter(invariant -> wasNeverTried(invariant) && !invariant.needs().isEmpty())
@@ -217,7 +217,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     private long count(Topic topic, Invariant invariant) {
-        return extent().count(new Remark(topic, invariant.id()));
+        return statistics().count(new Remark(topic, invariant.id()));
     }
 
     private boolean isAtLeastHalf(long executions) {
@@ -232,8 +232,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         return Quantity.of(executions) + " of " + Quantity.of(tally.executions(), "execution");
     }
 
-    private Extent extent() {
-        return tally.extent();
+    private SearchStatistics statistics() {
+        return tally.statistics();
     }
 
     private static Optional<String> when(boolean condition, String sentence) {

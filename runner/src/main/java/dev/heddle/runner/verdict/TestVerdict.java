@@ -32,7 +32,7 @@ public record TestVerdict(
     public record Reason(String message, List<String> details, String cause, boolean followsFixture) {
         public static final Reason FIXTURE_FAILED =
                 new Reason("did not run, because its fixture failed", List.of(), "", true);
-        public static final Reason FIXTURE_REJECTED =
+        public static final Reason FIXTURE_UNSUPPORTED =
                 new Reason("needs a fixture that cannot be controlled", List.of(), "", true);
 
         public Reason {
@@ -57,7 +57,7 @@ public record TestVerdict(
         /** The test has failed in some orders. */
         FLAKY,
         /** The test needs something that Heddle cannot simulate. */
-        REJECTED,
+        UNSUPPORTED,
         /** The test needs something that Heddle cannot simulate, and the user accepts that. */
         ACCEPTED,
         /** The test has failed only in accepted ways. */
@@ -73,10 +73,15 @@ public record TestVerdict(
                     : name().toLowerCase(Locale.ROOT);
         }
 
+        /** Returns the stable value in the JSON of {@code heddle test}. */
+        public String jsonValue() {
+            return ignoringAcceptance() == UNSUPPORTED ? "rejected" : ignoringAcceptance().id();
+        }
+
         /** Returns the result that a build tool shows. */
         public TestStatus status() {
             return switch (this) {
-                case FAILED, FLAKY, REJECTED -> TestStatus.FAILED;
+                case FAILED, FLAKY, UNSUPPORTED -> TestStatus.FAILED;
                 case ACCEPTED, KNOWN, SKIPPED -> TestStatus.SKIPPED;
                 case FIXED, PASSED -> TestStatus.PASSED;
             };
@@ -84,7 +89,7 @@ public record TestVerdict(
 
         /** Returns the outcome that the test would have if the user had accepted nothing. */
         public Kind ignoringAcceptance() {
-            return this == KNOWN ? FLAKY : this == ACCEPTED ? REJECTED : this == FIXED ? PASSED : this;
+            return this == KNOWN ? FLAKY : this == ACCEPTED ? UNSUPPORTED : this == FIXED ? PASSED : this;
         }
     }
 
@@ -133,13 +138,13 @@ public record TestVerdict(
 
     /** Returns the verdict of tests that belong to no class, such as those of Cucumber, given the name of one. */
     public static TestVerdict withoutClass(String example) {
-        return new TestVerdict("(no class)", example, Kind.REJECTED, Executions.NONE,
+        return new TestVerdict("(no class)", example, Kind.UNSUPPORTED, Executions.NONE,
                 "and other tests that belong to no class cannot be run", List.of(), null);
     }
 
     /** Returns this verdict for a user who accepts unsupported tests, or does not. */
     public TestVerdict accepting(boolean unsupported) {
-        return unsupported && outcome == Kind.REJECTED ? with(Kind.ACCEPTED, reason) : this;
+        return unsupported && outcome == Kind.UNSUPPORTED ? with(Kind.ACCEPTED, reason) : this;
     }
 
     /** Returns true if the test fails the build. */

@@ -44,12 +44,12 @@ public record Verdict(int exit, String reason) {
      * @param setting what the user specifies to accept unsupported tests, such as an option
      */
     public static Verdict ofTests(List<TestVerdict> tests, boolean shard, String setting) {
-        long unsupported = tests.stream().filter(test -> test.outcome() == TestVerdict.Kind.REJECTED).count();
+        long unsupported = tests.stream().filter(test -> test.outcome() == TestVerdict.Kind.UNSUPPORTED).count();
         boolean checked = tests.stream().anyMatch(test -> test.hasPassed() || test.outcome() == TestVerdict.Kind.KNOWN);
         if (tests.stream().anyMatch(TestVerdict::isFailure)) {
             return new Verdict(ExitCode.VIOLATION, "");
         } else if (unsupported > 0) {
-            return new Verdict(ExitCode.REJECTED, Quantity.of(unsupported, "test is", "tests are")
+            return new Verdict(ExitCode.UNSUPPORTED, Quantity.of(unsupported, "test is", "tests are")
                     + " unsupported, and so not checked; " + howToAccept(setting));
         }
         return checked || shard ? PASS : new Verdict(ExitCode.USAGE, "no test was checked: there are none,"

@@ -38,7 +38,7 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
             case ExitCode.VIOLATION -> Verification.CONFIRMED;
             case ExitCode.INTERRUPTED -> Verification.NONE;
             case ExitCode.DIVERGED, ExitCode.NOT_REPRODUCED -> new Verification(Status.DIVERGED, said);
-            case ExitCode.REJECTED -> new Verification(Status.REJECTED, said);
+            case ExitCode.UNSUPPORTED -> new Verification(Status.UNSUPPORTED, said);
             default -> unknown("it ended with exit code " + result.exit() + (said.isEmpty() ? "" : ": " + said));
         };
     }

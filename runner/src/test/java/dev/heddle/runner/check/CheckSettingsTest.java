@@ -30,7 +30,8 @@ class CheckSettingsTest {
         assertDoesNotThrow(() -> check.seed(-1).executions(2).time(Duration.ofMinutes(1))
                 .minimizeTime(Duration.ofMillis(5)).nodes(3).latency(Duration.ofNanos(50_000), Duration.ofSeconds(2))
                 .beginsAt(Instant.parse("2028-02-29T23:59:30Z")).faults().faults(Fault.CRASH, Fault.HALF_OPEN).rounds(2)
-                .bugs("a").targetOptions("a=1,2").properties("a").skipProperties("b").accept(file).jobs(2).corpus(file)
+                .bugs("a").targetOptions("a=1,2").properties("a").skipProperties("b").accept(file).jobs(2)
+                .regressions(file)
                 .schedule(file));
         Stream.of(NetworkModel.values()).forEach(check::network);
         Stream.of(TimingModel.values()).forEach(check::timing);

@@ -25,7 +25,7 @@ class ClassVerdictsTest {
     void anAcceptedFailureDoesNotHideAnUnsupportedOperation(@TempDir Path directory) throws IOException {
         Path list = Files.writeString(directory.resolve(AcceptedFailures.FILE_NAME),
                 NAME + "\n  fails with AssertionFailedError at FlakyThenUnsupported.counts+6");
-        OrderPlan plan = new OrderPlan(1, null, EXECUTIONS + 1, OrderPlan.UNTIMED);
+        InterleavingPlan plan = new InterleavingPlan(1, null, EXECUTIONS + 1, InterleavingPlan.UNTIMED);
         SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), plan, List.of(),
                 AcceptedFailures.read(list, false), directory, Path::toString);
         ClassRun run = new ClassRun(
@@ -36,7 +36,7 @@ class ClassVerdictsTest {
 
             System.setProperty("unsupported", "true");
             run.runOrder(executor, EXECUTIONS);
-            assertEquals(Kind.REJECTED, run.judge(executor).get(0).outcome());
+            assertEquals(Kind.UNSUPPORTED, run.judge(executor).get(0).outcome());
         }
     }
 }

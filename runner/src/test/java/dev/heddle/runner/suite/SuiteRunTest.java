@@ -54,7 +54,7 @@ class SuiteRunTest {
     /** Returns the verdicts of {@code heddle test}, which runs no rejected test without Heddle. */
     private Map<String, TestVerdict> test(String name, int executions, RunControl control) {
         SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(SuiteRunTest.class), true),
-                new OrderPlan(1, null, executions, OrderPlan.UNTIMED), List.of(), AcceptedFailures.NONE,
+                new InterleavingPlan(1, null, executions, InterleavingPlan.UNTIMED), List.of(), AcceptedFailures.NONE,
                 directory.resolve("out"), Path::toString);
         try (TestLog log = new TestLog(name, "running")) {
             return new SuiteRun(options, log, control)
@@ -90,7 +90,7 @@ class SuiteRunTest {
         assertSays("the test hangs", verdicts.get("hangs"));
         assertSays("the test hangs", verdicts.get("hangsAndIgnoresInterrupts"));
         assertOutcome(Kind.SKIPPED, verdicts.get("isSkipped"));
-        assertOutcome(Kind.REJECTED, verdicts.get("connectsToADatabase"));
+        assertOutcome(Kind.UNSUPPORTED, verdicts.get("connectsToADatabase"));
         assertSays("connected to localhost:5432", verdicts.get("connectsToADatabase"));
         assertOutcome(Kind.PASSED, verdicts.get("passes"));
         assertEquals(3, verdicts.get("passes").executions().count());
@@ -100,7 +100,7 @@ class SuiteRunTest {
     void aRejectedFixtureRejectsItsTests() {
         Map<String, TestVerdict> verdicts = test("NeedsADatabase", 3, RunControl.NONE);
         assertSays("started the program docker", verdicts.get(TestProgress.FIXTURE));
-        assertOutcome(Kind.REJECTED, verdicts.get("readsARow"));
+        assertOutcome(Kind.UNSUPPORTED, verdicts.get("readsARow"));
     }
 
     @Test
@@ -112,7 +112,7 @@ class SuiteRunTest {
         assertSays("Endless.java:", verdicts.get("computesForever"));
         assertOutcome(Kind.FAILED, verdicts.get("napsForever"));
         assertSays("livelock: the test has kept a core busy", verdicts.get("napsForever"));
-        assertOutcome(Kind.REJECTED, verdicts.get("needsTheRealDate"));
+        assertOutcome(Kind.UNSUPPORTED, verdicts.get("needsTheRealDate"));
         assertOutcome(Kind.PASSED, verdicts.get("passes"));
         assertFalse(isInTest("Endless"));
     }
@@ -145,7 +145,7 @@ class SuiteRunTest {
     void aRejectedTestRunsForRealOnlyIfTheBuildHasNoOtherRun() {
         System.setProperty("outside", directory.toString());
         Map<String, TestVerdict> beside = test("Outside", 1, RunControl.NONE);
-        assertOutcome(Kind.REJECTED, beside.get("passesOutside"));
+        assertOutcome(Kind.UNSUPPORTED, beside.get("passesOutside"));
         assertSays("It does not pass without Heddle either.", beside.get("fails"));
         assertFalse(Files.exists(directory.resolve("passes")));
 

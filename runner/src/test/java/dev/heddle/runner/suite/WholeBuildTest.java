@@ -50,8 +50,8 @@ class WholeBuildTest {
     private static final String PACKAGE = "dev.heddle.awkward.";
     private static final String FLAKY = "waitsTooBriefly";
     /** The number of orders ends these runs, and not the time. */
-    private static final OrderPlan TIMED = new OrderPlan(1, null, 30, TimeUnit.HOURS.toNanos(1));
-    private static final OrderPlan UNTIMED = new OrderPlan(1, null, 30, OrderPlan.UNTIMED);
+    private static final InterleavingPlan TIMED = new InterleavingPlan(1, null, 30, TimeUnit.HOURS.toNanos(1));
+    private static final InterleavingPlan UNTIMED = new InterleavingPlan(1, null, 30, InterleavingPlan.UNTIMED);
     private static final Queue<TestExecutor> EXECUTORS = new ConcurrentLinkedQueue<>();
 
     private final List<TestVerdict> told = new ArrayList<>();
@@ -73,12 +73,12 @@ class WholeBuildTest {
         return EXECUTORS.element();
     }
 
-    private SuiteOptions options(OrderPlan plan, AcceptedFailures known, Schedule... kept) {
+    private SuiteOptions options(InterleavingPlan plan, AcceptedFailures known, Schedule... kept) {
         return new SuiteOptions(new TestClasses(TestClassPath.of(getClass()), true), plan, List.of(kept), known,
                 directory.resolve("out"), Path::toString);
     }
 
-    private Map<String, TestVerdict> run(String name, OrderPlan plan, AcceptedFailures known, int jobs) {
+    private Map<String, TestVerdict> run(String name, InterleavingPlan plan, AcceptedFailures known, int jobs) {
         return run(name, options(plan, known), jobs);
     }
 
@@ -98,7 +98,7 @@ class WholeBuildTest {
                 }).stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict));
     }
 
-    private Map<String, TestVerdict> run(String name, OrderPlan plan) {
+    private Map<String, TestVerdict> run(String name, InterleavingPlan plan) {
         return run(name, plan, AcceptedFailures.NONE, 1);
     }
 
@@ -123,13 +123,13 @@ class WholeBuildTest {
 
     @Test
     void eachTestRunsInTheFixedOrderEvenIfTheTimeIsOver() {
-        assertEquals(List.of(1, 1, 1, 1), run("Mixed", new OrderPlan(1, null, 30, 1)).values().stream()
+        assertEquals(List.of(1, 1, 1, 1), run("Mixed", new InterleavingPlan(1, null, 30, 1)).values().stream()
                 .map(verdict -> verdict.executions().count()).toList());
     }
 
     @Test
     void concurrentTestsThatGotNoTimeAreMentioned() throws IOException {
-        List<TestVerdict> verdicts = List.copyOf(run("Mixed", new OrderPlan(1, null, 30, 1)).values());
+        List<TestVerdict> verdicts = List.copyOf(run("Mixed", new InterleavingPlan(1, null, 30, 1)).values());
         String markdown = Files.readString(new RunSummary(verdicts, directory).writeMarkdown(Verdict.PASS));
 
         assertTrue(notes.toString().contains("the time was used up before 2 concurrent tests ran"), notes::toString);
@@ -161,15 +161,15 @@ class WholeBuildTest {
 
     @Test
     void anOrderDoesNotDependOnTheEarlierOrdersOfItsWorker() {
-        Order fixed = Order.fixed(TestSelection.parse(PACKAGE + "SharedFields"), null);
+        Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "SharedFields"), null);
         try (TestExecutor worker = new TestExecutor(TestClasses.of(getClass()), () -> false)) {
             assertTrue(worker.search(fixed, "", new NumberedExecution(1, 0), Set.of()).shared()
                     .contains("dev/heddle/awkward/SharedFields.left"));
             for (int number = 1; number <= 10; number++) {
                 NumberedExecution execution = new NumberedExecution(1, number);
-                Order afterSameClass = worker.search(fixed, "", execution, Set.of()).order();
-                worker.replay(Order.fixed(TestSelection.parse(PACKAGE + "Mixed"), null), "");
-                assertEquals(afterSameClass, worker.search(fixed, "", execution, Set.of()).order());
+                Interleaving afterSameClass = worker.search(fixed, "", execution, Set.of()).interleaving();
+                worker.replay(Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed"), null), "");
+                assertEquals(afterSameClass, worker.search(fixed, "", execution, Set.of()).interleaving());
             }
         }
     }
@@ -181,7 +181,7 @@ class WholeBuildTest {
                 new FailureFiles(options(UNTIMED, AcceptedFailures.NONE), notes::add),
                 (tests, reason, limit) -> Map.of(), () -> false);
         run.runOrder(executor(), 0);
-        assertEquals(1, run.outlook().failingTests());
+        assertEquals(1, run.classProgress().failingTests());
 
         System.setProperty("disturbed", "false");
         assertEquals(Kind.PASSED, run.judge(executor()).get(0).outcome());
@@ -191,14 +191,14 @@ class WholeBuildTest {
         assertEquals(Kind.PASSED, run.judge(executor()).get(0).outcome());
     }
 
-    private TestVerdict replay(Order order, String test) {
-        OrderPlan onlyReplay = new OrderPlan(1, null, 0, OrderPlan.UNTIMED);
-        return run("Mixed", options(onlyReplay, AcceptedFailures.NONE, order.schedule(test)), 1).get(test);
+    private TestVerdict replay(Interleaving interleaving, String test) {
+        InterleavingPlan onlyReplay = new InterleavingPlan(1, null, 0, InterleavingPlan.UNTIMED);
+        return run("Mixed", options(onlyReplay, AcceptedFailures.NONE, interleaving.schedule(test)), 1).get(test);
     }
 
     @Test
     void aReplaySaysIfItsScheduleNoLongerFits() {
-        Order fixed = Order.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null);
+        Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null);
         TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestProgram.NODE, "Mixed.java:999", 1))), "joins");
 
         assertEquals(Kind.PASSED, stale.outcome());
@@ -244,7 +244,7 @@ class WholeBuildTest {
         growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), directory);
 
         Map<String, TestVerdict> verdicts =
-                run("Mixed", new OrderPlan(2, null, 1, OrderPlan.UNTIMED), accepted(false), 1);
+                run("Mixed", new InterleavingPlan(2, null, 1, InterleavingPlan.UNTIMED), accepted(false), 1);
         assertEquals(Kind.KNOWN, verdicts.get(FLAKY).outcome());
         assertEquals(Verdict.PASS, Verdict.ofTests(List.copyOf(verdicts.values()), false, ""));
     }
@@ -260,7 +260,7 @@ class WholeBuildTest {
         assertEquals(Kind.KNOWN, run("Regressing", TIMED, known, 1).get("pays").outcome());
 
         System.setProperty("regression", "true");
-        for (OrderPlan plan : List.of(UNTIMED, TIMED)) {
+        for (InterleavingPlan plan : List.of(UNTIMED, TIMED)) {
             TestVerdict verdict = run("Regressing", plan, known, 1).get("pays");
             assertEquals(Kind.FLAKY, verdict.outcome());
             assertTrue(verdict.lines().toString().contains("charged twice"), verdict.lines()::toString);
@@ -271,8 +271,8 @@ class WholeBuildTest {
     void theScheduleOfATestThatDoesNotExistIsReported() {
         for (String test : List.of("Mixed#renamed", "Renamed#joins")) {
             TestSelection gone = TestSelection.parse(PACKAGE + test);
-            run("Mixed", options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), AcceptedFailures.NONE,
-                    Order.fixed(gone, null).schedule(gone.tests().get(0))), 1);
+            run("Mixed", options(new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED), AcceptedFailures.NONE,
+                    Interleaving.fixed(gone, null).schedule(gone.tests().get(0))), 1);
         }
 
         assertEquals(2, notes.stream().filter(note -> note.contains("a saved schedule of the missing test")).count(),
@@ -281,7 +281,7 @@ class WholeBuildTest {
 
     @Test
     void aKnownTestThatFailsInTheFixedOrderStaysKnown() {
-        OrderPlan fixed = new OrderPlan(1, null, 1, OrderPlan.UNTIMED);
+        InterleavingPlan fixed = new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED);
         AcceptedFailures growing = accepted(true);
         growing.update(List.copyOf(run("RarelyPasses", fixed, growing, 1).values()), directory);
 
@@ -294,7 +294,7 @@ class WholeBuildTest {
         String name = PACKAGE + "RarelyPasses#expectsTheOtherThreadToBeSlow";
         Files.writeString(directory.resolve("accepted-failures.txt"),
                 name + "\n  fails with AssertionFailedError at RarelyPasses.expectsTheOtherThreadToBeSlow+3");
-        SuiteOptions options = options(new OrderPlan(1, null, 1, OrderPlan.UNTIMED), accepted(false));
+        SuiteOptions options = options(new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED), accepted(false));
         TestSelection test = TestSelection.parse(name);
         ClassSearch search = new ClassSearch(test, options, () -> false);
         search.run(executor(), 0);
@@ -327,13 +327,14 @@ class WholeBuildTest {
         growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), directory);
         Files.writeString(growing.file(), Files.readString(growing.file()).replace("Thread-", "Renamed-"));
 
-        assertEquals(Kind.KNOWN, run("Mixed", new OrderPlan(1, null, 1, OrderPlan.UNTIMED),
+        assertEquals(Kind.KNOWN, run("Mixed", new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED),
                 accepted(false), 1).get(FLAKY).outcome());
     }
 
     @Test
     void aKnownTestThatAlwaysFailsStillFails() throws IOException {
-        Files.writeString(directory.resolve("accepted-failures.txt"), PACKAGE + "BrokenFixture#" + TestProgress.FIXTURE);
+        Files.writeString(directory.resolve("accepted-failures.txt"),
+                PACKAGE + "BrokenFixture#" + TestProgress.FIXTURE);
 
         assertEquals(Kind.FAILED,
                 run("BrokenFixture", UNTIMED, accepted(false), 1).get(TestProgress.FIXTURE).outcome());

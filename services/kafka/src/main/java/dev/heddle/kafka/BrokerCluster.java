@@ -70,12 +70,12 @@ public final class BrokerCluster implements KafkaBrokers {
     }
 
     @Override
-    public void produce(int broker, Produce.WithHeaders command, Consumer<Object> answer) {
+    public void produce(int broker, Produce.WithHeaders command, Consumer<Object> reply) {
         processes[broker].produce(command, result -> {
             if (result instanceof KafkaRecord record) {
                 acknowledgements.add(record);
             }
-            answer.accept(result);
+            reply.accept(result);
         });
     }
 

@@ -170,7 +170,7 @@ final class BrokerProcess {
     }
 
     /** Sends a record, and passes the stored record or an exception to the callback. */
-    void produce(Produce.WithHeaders command, Consumer<Object> answer) {
+    void produce(Produce.WithHeaders command, Consumer<Object> reply) {
         if (producer == null) {
             producer = new KafkaProducer<>(clientSettings(), new ByteArraySerializer(), new ByteArraySerializer());
         }
@@ -178,7 +178,7 @@ final class BrokerProcess {
         var record =
                 new ProducerRecord<>(plain.topic(), KafkaRecord.bytes(plain.key()), KafkaRecord.bytes(plain.value()));
         new TreeMap<>(command.headers()).forEach((name, text) -> record.headers().add(name, KafkaRecord.bytes(text)));
-        producer.send(record, (stored, failure) -> answer.accept(failure != null ? failure
+        producer.send(record, (stored, failure) -> reply.accept(failure != null ? failure
                 : new KafkaRecord(stored.topic(), stored.partition(), stored.offset(), KafkaRecord.text(record.key()),
                         KafkaRecord.text(record.value()), PartitionLog.textsOf(record.headers().toArray()))));
     }

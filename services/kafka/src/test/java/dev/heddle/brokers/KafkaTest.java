@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
-import dev.heddle.explanationfiles.SavedFinds;
+import dev.heddle.explanationfiles.SavedSchedules;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Replayer;
@@ -29,14 +29,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class KafkaTest {
     @AutoClose
-    private static final SavedFinds FINDS = new SavedFinds(KafkaTest.class);
+    private static final SavedSchedules SCHEDULES = new SavedSchedules(KafkaTest.class);
 
     /** Replays a saved schedule in a scenario. A pass counts only if all of Kafka's properties had records to check. */
     private static Outcome replay(String name, String scenario, boolean withBug) throws IOException, ScheduleException {
         String text = Files.readString(Path.of("schedules", name + ".schedule")).replaceFirst("#\\w+", "#" + scenario);
         Schedule schedule =
                 ScheduleFormat.parse(withBug ? text : text.replaceFirst("bugs: .*\n", ""), name, Faults.VOCABULARY);
-        try (ResolvedTarget target = FINDS.open(schedule.header());
+        try (ResolvedTarget target = SCHEDULES.open(schedule.header());
                 Replayer replayer = new Replayer(target.target(), target.target().invariants(), schedule.header())) {
             Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
             List<String> checked = Remark.Topic.CHECKED.textsIn(replayer.coordinator().world().port().takeRemarks());
@@ -73,6 +73,6 @@ class KafkaTest {
     @Test
     @Tag("nightly")
     void aExplanationSpeaksOfRecordsAndRebalances() throws Exception {
-        FINDS.tells("repeats", "fetches \"o1\"", "in a rebalance");
+        SCHEDULES.tells("repeats", "fetches \"o1\"", "in a rebalance");
     }
 }

@@ -2,7 +2,7 @@ package dev.heddle.sql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.explanationfiles.SavedFinds;
+import dev.heddle.explanationfiles.SavedSchedules;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class ClassicMistakesTest {
     @AutoClose
-    private static final SavedFinds FINDS = new SavedFinds(ClassicMistakesTest.class);
+    private static final SavedSchedules SCHEDULES = new SavedSchedules(ClassicMistakesTest.class);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -30,10 +30,10 @@ class ClassicMistakesTest {
             orphanedLock    | behind a lock of session 1 of n2
             """)
     void aMistakeIsExplainedAndItsFixPasses(String name, String fact) throws Exception {
-        FINDS.tells(name, fact);
+        SCHEDULES.tells(name, fact);
         Schedule saved = ScheduleFormat.read(Path.of("schedules", name + ".schedule"), Faults.VOCABULARY);
         Schedule fixed = new Schedule(saved.header().withBugs(List.of()), saved.events());
-        try (ResolvedTarget target = FINDS.open(fixed.header())) {
+        try (ResolvedTarget target = SCHEDULES.open(fixed.header())) {
             assertEquals(new Outcome.Passed(),
                     Replay.recording(fixed).run(target.target(), target.invariants()).outcome());
         }

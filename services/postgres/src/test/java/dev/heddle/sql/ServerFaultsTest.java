@@ -3,7 +3,7 @@ package dev.heddle.sql;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.explanationfiles.SavedFinds;
+import dev.heddle.explanationfiles.SavedSchedules;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -24,12 +24,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class ServerFaultsTest {
     @AutoClose
-    private static final SavedFinds FINDS = new SavedFinds(ServerFaultsTest.class);
+    private static final SavedSchedules SCHEDULES = new SavedSchedules(ServerFaultsTest.class);
     private static final Header HEADER = Header.of(BusyBank.class.getName(), 4, 1).withTiming(Timing.SIMULATED);
 
     private static Replay.Result replay(Header header, List<String> invariants, String events) {
         Schedule schedule = new Schedule(header, Stream.of(events.split("; ")).map(Faults.VOCABULARY::parse).toList());
-        try (ResolvedTarget target = FINDS.open(header)) {
+        try (ResolvedTarget target = SCHEDULES.open(header)) {
             Replay.Result result = Replay.recording(schedule).run(target.target(), invariants);
             assertEquals(new Outcome.Passed(), result.outcome());
             return result;

@@ -15,8 +15,8 @@ final class HttpStatus {
 
     /** Returns the status, or 0 if the object is null or not a known response type. */
     static int of(Object response) {
-        if (response instanceof HttpReply answer) {
-            return answer.status();
+        if (response instanceof HttpReply reply) {
+            return reply.status();
         } else if (response instanceof HttpResponse<?> ofJdk) {
             return ofJdk.statusCode();
         } else if (response == null || !isOfHttpLibrary(response.getClass())) {

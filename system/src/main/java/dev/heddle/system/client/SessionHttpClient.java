@@ -62,9 +62,9 @@ final class SessionHttpClient implements HttpSession {
         reader.headers.putAll(headers);
         reader.timeoutMillis = timeoutMillis;
         return session.record((method + " " + path + " " + text).strip(), reader, () -> {
-            HttpReply answer = exchange(method, path, text);
+            HttpReply reply = exchange(method, path, text);
             reader.cookies.putAll(cookies);
-            return answer;
+            return reply;
         });
     }
 

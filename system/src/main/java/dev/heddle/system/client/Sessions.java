@@ -97,7 +97,7 @@ public final class Sessions {
         FutureCalls.lostIn(client)
                 .ifPresent(thrown -> port.remark(new Remark(Remark.Topic.REQUIRED,
                         "an assertion of the client " + name + " failed in a future that nobody read, at "
-                                + describe(thrown, client).place() + "; wait for that future")));
+                                + describe(thrown, client).location() + "; wait for that future")));
     }
 
     private static void readBack(SessionCalls.Query query, RunningSession session) throws Exception {
@@ -134,7 +134,7 @@ public final class Sessions {
     private Violation judge(Throwable thrown, RunningSession session) {
         TestFailure failure = describe(thrown, SimulatedProcess.current());
         port.log().notes().addLazily(() -> new Note(Note.Kind.LOSS,
-                Clause.of("ends with %s", failure.type()), "", new Note.Site(failure.place(), "")));
+                Clause.of("ends with %s", failure.type()), "", new Note.Site(failure.location(), "")));
         if (CauseChain.anyMatch(thrown, ConnectException.class::isInstance) && application.mayOpenMorePorts()
                 && application.open().containsAll(everOpen)) {
             port.remark(new Remark(Remark.Topic.SOUGHT, "the rest of the sessions that began before a port was open"));
@@ -144,8 +144,8 @@ public final class Sessions {
             return null;
         }
         return new Violation(SessionEnd.INVARIANT, List.of(session.machine.name()),
-                failure.type() + "@" + failure.place(), "session " + session.number() + " threw " + failure.type()
-                        + ": " + failure.message() + (failure.place().isEmpty() ? "" : " at " + failure.place()))
+                failure.type() + "@" + failure.location(), "session " + session.number() + " threw " + failure.type()
+                        + ": " + failure.message() + (failure.location().isEmpty() ? "" : " at " + failure.location()))
                 .showing(failure.message());
     }
 

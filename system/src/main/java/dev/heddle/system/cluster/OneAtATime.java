@@ -10,8 +10,6 @@ import java.util.Map;
 
 /**
  * The invariant that no two nodes of a data center run the same singleton or entity at the same time.
- *
- * @param prefix the beginning of the names that are compared
  */
 public record OneAtATime(String id, UniqueActor.Kind kind) implements Invariant {
     /** The invariants for singletons and for entities. */

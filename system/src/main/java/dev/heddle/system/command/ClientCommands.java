@@ -144,46 +144,46 @@ public final class ClientCommands {
      *
      * @param translation null unless the replying process has its own classpath
      */
-    public Reply reply(Object answer, boolean error, Translation translation) {
+    public Reply reply(Object reply, boolean error, Translation translation) {
         if (translation == null) {
-            boolean rejection = answer instanceof HttpReply http && http.status() >= 300 && http.status() < 500;
-            return new Reply(text(answer), KeptAnswer.of(answer, copies), error, rejection);
+            boolean rejection = reply instanceof HttpReply http && http.status() >= 300 && http.status() < 500;
+            return new Reply(text(reply), KeptReply.of(reply, copies), error, rejection);
         }
         Object copy;
         try {
-            copy = translation.toScenario(answer, nobody::address);
+            copy = translation.toScenario(reply, nobody::address);
         } catch (IllegalArgumentException e) {
-            return uncopied(answer, error, translation);
+            return uncopied(reply, error, translation);
         }
         return reply(copy, error, null);
     }
 
-    private Reply uncopied(Object answer, boolean error, Translation translation) {
+    private Reply uncopied(Object reply, boolean error, Translation translation) {
         // Copying a value of a class that both sides know, such as a list, failed because its contents are from another
         // version.
-        boolean misfit = translation.hasOtherClassFor(answer)
-                || translation.isKnownToScenario(answer) && translation.isValue(answer);
+        boolean misfit = translation.hasOtherClassFor(reply)
+                || translation.isKnownToScenario(reply) && translation.isValue(reply);
         if (!misfit) {
-            return reply(answer, error, null);
+            return reply(reply, error, null);
         } else if (!(commands instanceof DrawnCommands)) {
-            throw misfit(ObjectText.of(answer));
+            throw misfit(ObjectText.of(reply));
         }
-        String text = translation.isValue(answer) ? ObjectText.of(answer) + MISFIT : text(answer);
-        return new Reply(text, KeptAnswer.ofOtherVersion(answer), error, false);
+        String text = translation.isValue(reply) ? ObjectText.of(reply) + MISFIT : text(reply);
+        return new Reply(text, KeptReply.ofOtherVersion(reply), error, false);
     }
 
-    private String text(Object answer) {
-        if (answer instanceof HttpReply http && commands instanceof DrawnCommands) {
+    private String text(Object reply) {
+        if (reply instanceof HttpReply http && commands instanceof DrawnCommands) {
             // Headers would make each line long, and differ between equal replies.
             return "HttpReply[status=" + http.status() + ", body=" + CommandText.quote(http.body()) + "]";
         }
         return commands == null
-                ? String.valueOf(answer)
-                : Hooks.call("Commands.response", () -> commands.response(answer));
+                ? String.valueOf(reply)
+                : Hooks.call("Commands.response", () -> commands.response(reply));
     }
 
-    private static HookError misfit(String answer) {
-        return HookError.wrong("the scenario", "reads the reply " + answer + ", which cannot be copied to its own"
+    private static HookError misfit(String reply) {
+        return HookError.wrong("the scenario", "reads the reply " + reply + ", which cannot be copied to its own"
                 + " class of that name; use answers that are the same in all versions, such as strings or HTTP");
     }
 }

@@ -38,7 +38,7 @@ public final class ClientMessages {
     }
 
     /** Converts a message to the reply that a client receives; see {@link Reply#error}. */
-    public Reply reply(Object answer, boolean error) {
-        return scenario.clientCommands().reply(answer, error, translation);
+    public Reply reply(Object reply, boolean error) {
+        return scenario.clientCommands().reply(reply, error, translation);
     }
 }

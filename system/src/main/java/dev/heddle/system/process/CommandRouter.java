@@ -85,7 +85,7 @@ final class CommandRouter {
     private void execute(ArrivedCommand command) {
         if (companion.isReady()) {
             companion.execute(command.contents().apply(scenario.clientCommands().nobody()),
-                    answer -> answer(command.arrived(), answer));
+                    reply -> reply(command.arrived(), reply));
         } else {
             retry(command, "a running server");
         }
@@ -103,18 +103,18 @@ final class CommandRouter {
             retry(command, request.port() == 0 ? "an HTTP server" : "a server on the port " + request.port());
         } else {
             request.send(tcp.connectClient(process.node(), ports.get(0)), ports.get(0),
-                    response -> answer(command.arrived(),
+                    response -> reply(command.arrived(),
                             new HttpReply(Integer.parseInt(response.word(1)), response.text())));
         }
     }
 
-    private void answer(Message command, Object answer) {
+    private void reply(Message command, Object reply) {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
-            boolean error = answer instanceof Throwable
-                    || answer instanceof HttpReply http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
+            boolean error = reply instanceof Throwable
+                    || reply instanceof HttpReply http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
             port.respond(new Response(from, command.from(), command.operation(),
-                    scenario.clientCommands().reply(answer, error, null)));
+                    scenario.clientCommands().reply(reply, error, null)));
         }
     }
 

@@ -13,7 +13,7 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.workload.Workload;
 import dev.heddle.invariants.RecoveryPhaseMonitor;
 import dev.heddle.system.command.ClientCommands;
-import dev.heddle.system.command.KeptAnswer;
+import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.definition.Definition;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -52,7 +52,7 @@ record AcknowledgedCommands(Definition scenario,
         Predicate<Object> confirms;
         /** The operations that sent the query after the acknowledgement. */
         final BitSet attempts = new BitSet();
-        String lastAnswer;
+        String lastReply;
     }
 
     private final class Reader implements RecoveryPhaseMonitor {
@@ -94,7 +94,7 @@ record AcknowledgedCommands(Definition scenario,
             unconfirmed(cluster).clear();
             for (Unconfirmed open : acknowledged) {
                 open.attempts.clear();
-                open.lastAnswer = null;
+                open.lastReply = null;
                 unconfirmed.add(open);
             }
             reading = false;
@@ -108,7 +108,7 @@ record AcknowledgedCommands(Definition scenario,
         private Violation violation(Unconfirmed lost) {
             return Violation.of(id(), List.of(), Clause.of("%s sent %s and got %s, but in the end %s got %s",
                     lost.command.client(), lost.command.text(), lost.acknowledgement, lost.query.text(),
-                    lost.lastAnswer == null ? Clause.of("no reply") : lost.lastAnswer));
+                    lost.lastReply == null ? Clause.of("no reply") : lost.lastReply));
         }
 
         private List<Unconfirmed> unconfirmed(Cluster cluster) {
@@ -116,7 +116,7 @@ record AcknowledgedCommands(Definition scenario,
                 ClientEvent event = events.get(seen);
                 if (!(event instanceof ClientEvent.Answered answer)) {
                     sent(event);
-                } else if (KeptAnswer.isAbsent(answer.reply())) {
+                } else if (KeptReply.isAbsent(answer.reply())) {
                     queryFailed(answer);
                 } else if (commands.containsKey(event.operation())) {
                     commandAnswered(commands.get(event.operation()), answer.reply());
@@ -139,7 +139,7 @@ record AcknowledgedCommands(Definition scenario,
         private void commandAnswered(ClientEvent command, Reply answer) {
             ClientCommands syntax = scenario.clientCommands();
             ReadBack readBack = acknowledgements.readBack(
-                    syntax.command(command.text()), KeptAnswer.in(answer), scenario.clientCommands().nobody());
+                    syntax.command(command.text()), KeptReply.in(answer), scenario.clientCommands().nobody());
             if (readBack != null) {
                 Unconfirmed open = new Unconfirmed();
                 open.command = command;
@@ -163,7 +163,7 @@ record AcknowledgedCommands(Definition scenario,
 
         private void queryFailed(ClientEvent.Answered failure) {
             unconfirmed.stream().filter(open -> open.attempts.get(failure.operation()))
-                    .forEach(open -> open.lastAnswer = failure.text());
+                    .forEach(open -> open.lastReply = failure.text());
         }
 
         /**
@@ -190,8 +190,8 @@ record AcknowledgedCommands(Definition scenario,
         private void queryAnswered(ClientEvent.Answered answer, String node) {
             for (Unconfirmed open : List.copyOf(unconfirmed)) {
                 if (open.attempts.get(answer.operation())) {
-                    open.lastAnswer = answer.text() + " from " + node;
-                    if (open.confirms.test(KeptAnswer.in(answer.reply()))) {
+                    open.lastReply = answer.text() + " from " + node;
+                    if (open.confirms.test(KeptReply.in(answer.reply()))) {
                         unconfirmed.remove(open);
                         confirmed = true;
                     }

@@ -109,8 +109,8 @@ record Availability(Definition scenario, Duration limit,
         private Collection<ClientEvent> unconfirmed(Cluster cluster) {
             for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
                 ClientEvent event = events.get(seen);
-                if (event instanceof ClientEvent.Answered answer) {
-                    answered(repetitions.get(answer.operation()), answer);
+                if (event instanceof ClientEvent.Answered reply) {
+                    answered(repetitions.get(reply.operation()), reply);
                 } else if (event.begins(ClientEvent.Role.CALL)) {
                     // A session is retried as a whole, because its calls depend on each other.
                     continue;
@@ -129,12 +129,12 @@ record Availability(Definition scenario, Duration limit,
         }
 
         /** @param command the text of a retried command, or null if the reply belongs to another command */
-        private void answered(String command, ClientEvent.Answered answer) {
-            if (command != null && serves.test(answer)) {
+        private void answered(String command, ClientEvent.Answered reply) {
+            if (command != null && serves.test(reply)) {
                 unconfirmed.remove(command);
                 confirmed = true;
             } else if (command != null) {
-                errors.put(command, answer.text());
+                errors.put(command, reply.text());
             }
         }
 

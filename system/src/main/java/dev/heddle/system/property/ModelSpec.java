@@ -3,7 +3,7 @@ package dev.heddle.system.property;
 import dev.heddle.api.SequentialModel;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.invariants.linearizability.SequentialSpec;
-import dev.heddle.system.command.KeptAnswer;
+import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.definition.Definition;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,11 +30,11 @@ final class ModelSpec<S> implements SequentialSpec<S> {
     }
 
     @Override
-    public S step(S state, String command, Reply answer) {
+    public S step(S state, String command, Reply reply) {
         if (messages.size() > MAX_KNOWN) {
             messages.clear();
         }
         Object message = messages.computeIfAbsent(command, scenario.clientCommands()::command);
-        return model.step(state, message, answer == null ? null : KeptAnswer.in(answer));
+        return model.step(state, message, reply == null ? null : KeptReply.in(reply));
     }
 }

@@ -5,9 +5,9 @@ import dev.heddle.api.PropertySpec;
 import dev.heddle.api.ScenarioSpec;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.invariants.GeneralInvariants;
-import dev.heddle.invariants.linearizability.Answers;
 import dev.heddle.invariants.linearizability.Linearizability;
-import dev.heddle.system.command.KeptAnswer;
+import dev.heddle.invariants.linearizability.Replies;
+import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.definition.Definition;
 
 /** The translation of a scenario's properties into invariants of the engine. */
@@ -44,8 +44,8 @@ public final class PropertyCompiler {
             return GeneralInvariants.noProgress(reply -> true);
         } else if (property instanceof PropertySpec.Available available) {
             return new Availability(scenario, available.limit(),
-                    event -> available.serves() == null || KeptAnswer.isAbsent(event.reply()) ? !event.error()
-                            : available.serves().test(KeptAnswer.in(event.reply())));
+                    event -> available.serves() == null || KeptReply.isAbsent(event.reply()) ? !event.error()
+                            : available.serves().test(KeptReply.in(event.reply())));
         } else if (property instanceof PropertySpec.CommandsSurvive survive) {
             // Availability has to wait for the queries of this invariant.
             scenario.readBacks = new AcknowledgedCommands(scenario, survive.acknowledgements());
@@ -75,8 +75,8 @@ public final class PropertyCompiler {
     private <S> Invariant linearizability(PropertySpec.Model<S> model) {
         Linearizability<S> check = Linearizability.of(new ModelSpec<>(scenario, model.initial, model.steps));
         if (model.refusal != null) {
-            check = check.withAnswers(reply -> model.refusal.test(KeptAnswer.in(reply)) ? Answers.Meaning.REFUSAL
-                    : model.unknown.test(KeptAnswer.in(reply)) ? Answers.Meaning.UNKNOWN : Answers.Meaning.RESULT);
+            check = check.withReplies(reply -> model.refusal.test(KeptReply.in(reply)) ? Replies.Meaning.REFUSAL
+                    : model.unknown.test(KeptReply.in(reply)) ? Replies.Meaning.UNKNOWN : Replies.Meaning.RESULT);
         }
         if (model.reads != null) {
             check = check.withReads(command -> model.reads.test(scenario.clientCommands().command(command)));

@@ -16,7 +16,7 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.secret.Secrets;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.system.codec.Translation;
-import dev.heddle.system.command.KeptAnswer;
+import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.reflection.Scala;
 import java.util.AbstractList;
@@ -307,18 +307,18 @@ public final class ReadStates implements States {
 
     @Override
     public <T> List<T> replies(Class<T> type) {
-        List<T> answers = new ArrayList<>();
+        List<T> replies = new ArrayList<>();
         boolean answered = false;
         for (ClientEvent event : cluster.clients()) {
-            if (event instanceof ClientEvent.Answered answer && answer.reply().value() instanceof KeptAnswer kept) {
+            if (event instanceof ClientEvent.Answered answer && answer.reply().value() instanceof KeptReply kept) {
                 answered = true;
                 if (kept.isA(type)) {
-                    answers.add(type == Object.class ? type.cast(KeptAnswer.in(answer.reply())) : kept.as(type));
+                    replies.add(type == Object.class ? type.cast(KeptReply.in(answer.reply())) : kept.as(type));
                 }
             }
         }
-        read.put(CLIENTS, answers);
-        return noted(new Subjects.Subject("answer", type), Collections.unmodifiableList(answers), answered);
+        read.put(CLIENTS, replies);
+        return noted(new Subjects.Subject("answer", type), Collections.unmodifiableList(replies), answered);
     }
 
     /** Returns the violation of a property, with the values that were read. */
@@ -372,10 +372,10 @@ public final class ReadStates implements States {
         } else if (!read.getKey().equals(CLIENTS)) {
             return Clause.of("%s is %s", name, Secrets.mask(name.words(), cluster.text(read.getValue())));
         }
-        List<?> answers = (List<?>) read.getValue();
-        int unshown = Math.max(0, answers.size() - MAX_SHOWN);
+        List<?> replies = (List<?>) read.getValue();
+        int unshown = Math.max(0, replies.size() - MAX_SHOWN);
         return Clause.of(unshown == 0 ? "clients were told %s" : "clients were told … %s",
-                cluster.text(answers.subList(unshown, answers.size())));
+                cluster.text(replies.subList(unshown, replies.size())));
     }
 
     /** Returns a condition with a new monitor state, which the text of its violation shows. */

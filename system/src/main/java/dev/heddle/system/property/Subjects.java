@@ -23,7 +23,7 @@ final class Subjects {
     private final Set<Subject> guarded = new HashSet<>();
     private boolean pretending;
 
-    /** @param noun {@code actor} or {@code answer} */
+    /** @param noun {@code actor} or {@code reply} */
     record Subject(String noun, Class<?> type) {}
 
     Subjects(String property) {

@@ -150,7 +150,8 @@ final class TestSystem implements TargetSystem {
             thrown.add(failure);
             thrown.subList(0, Math.max(0, thrown.size() - MAX_REMEMBERED)).clear();
             world.log().notes().add(Note.Kind.FAILURE, Clause.value(
-                    SimulatedJvm.withoutEffect(() -> TestFailure.of(failure, program::place).violation().kind())), "");
+                    SimulatedJvm.withoutEffect(() -> TestFailure.of(failure, program::location).violation().kind())),
+                    "");
         }
     }
 

@@ -83,7 +83,7 @@ final class AuditCommand extends Subcommand {
     private int recordOnly(AuditPlan plan) {
         AuditPlan.Recorded recorded = plan.record(plan.target().target(), false, record);
         String message = recorded.message();
-        output().line(message != null ? message : extent(recorded.steps()) + " recorded in " + record);
+        output().line(message != null ? message : statistics(recorded.steps()) + " recorded in " + record);
         output().result(JsonParts.result(recorded.exit(), message)
                 .put("executions", executions)
                 .put("events", recorded.steps())
@@ -115,7 +115,7 @@ final class AuditCommand extends Subcommand {
         return verdict.exit();
     }
 
-    private String extent(long events) {
+    private String statistics(long events) {
         return Quantity.of(executions, "execution") + ", " + Quantity.of(events, "event");
     }
 
@@ -123,7 +123,7 @@ final class AuditCommand extends Subcommand {
         if (verdict.difference() == null) {
             return verdict.exit() != ExitCode.OK
                     ? List.of(verdict.message())
-                    : List.of("all runs are identical: " + extent(verdict.steps()) + ", compared with "
+                    : List.of("all runs are identical: " + statistics(verdict.steps()) + ", compared with "
                             + String.join("; ", verdict.compared()));
         }
         Difference d = verdict.difference();

@@ -85,9 +85,9 @@ final class DebugCommand extends Subcommand {
             DebugSession session = new DebugSession(coordinator, opened.target(), header, events);
             session.goTo(at);
             readCommands(session, events.size());
-            boolean rejected = session.timeline().outcome() instanceof Outcome.Rejected
+            boolean rejected = session.timeline().outcome() instanceof Outcome.Unsupported
                     && session.position() == session.timeline().size();
-            return rejected ? ExitCode.REJECTED : ExitCode.OK;
+            return rejected ? ExitCode.UNSUPPORTED : ExitCode.OK;
         } catch (DebuggerException e) {
             throw new UsageException(e.getMessage(), e);
         } catch (UnrepeatableException e) {

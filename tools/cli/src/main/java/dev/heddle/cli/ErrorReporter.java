@@ -50,8 +50,9 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
         output.remark("rejected: " + uncontrolled.what());
         uncontrolled.details().forEach(output::note);
         output.result(
-                output.ended(ExitCode.REJECTED, uncontrolled.what()).put("rejected", JsonParts.rejected(uncontrolled)));
-        return ExitCode.REJECTED;
+                output.ended(ExitCode.UNSUPPORTED, uncontrolled.what()).put("rejected",
+                        JsonParts.rejected(uncontrolled)));
+        return ExitCode.UNSUPPORTED;
     }
 
     /** Reports a call to {@code System.exit} that was not intercepted, such as a reflective call. */

@@ -78,13 +78,13 @@ final class FuzzCommand extends Subcommand {
                 output().remark(plan.accepted().update(result.verdicts(), Path.of(out)));
             }
             FuzzReport report = new FuzzReport(result, environment().interrupts().requested(), secondsBefore);
-            SearchJudge judge = new SearchJudge(result, values.get(Settings.CORPUS), values.get(Settings.KEEP));
+            SearchJudge judge = new SearchJudge(result, values.get(Settings.REGRESSIONS), values.get(Settings.KEEP));
             report(report, judge, files);
             if (judge.keep() && !asTest) {
                 result.primary().filter(ScenarioFailure::replayable)
-                        .ifPresent(find -> judge.keeping(find).forEach(output()::remark));
+                        .ifPresent(failing -> judge.keeping(failing).forEach(output()::remark));
             }
-            if (result.finds().isEmpty()) {
+            if (result.failures().isEmpty()) {
                 needsOfBugs(resolved).forEach(output()::remark);
             }
             return report.exit();
@@ -110,14 +110,14 @@ final class FuzzCommand extends Subcommand {
     }
 
     /** Prints a failure immediately, with the command that replays it, because minimizing takes a while. */
-    private void tell(ScenarioFailure find) {
-        if (!output().quiet() && find.error() == null) {
-            FuzzReport.lines(find).forEach(output()::line);
-            if (output().json() && Launch.isInBuild() && find.violation() != null) {
-                output().note(Launch.PROGRESS + find.violation().headline());
+    private void tell(ScenarioFailure failing) {
+        if (!output().quiet() && failing.error() == null) {
+            FuzzReport.lines(failing).forEach(output()::line);
+            if (output().json() && Launch.isInBuild() && failing.violation() != null) {
+                output().note(Launch.PROGRESS + failing.violation().headline());
             }
-            if (find.replayable() && minimizes()) {
-                output().line("  replay it with " + find.replayCommand());
+            if (failing.replayable() && minimizes()) {
+                output().line("  replay it with " + failing.replayCommand());
             }
         }
     }
@@ -132,15 +132,15 @@ final class FuzzCommand extends Subcommand {
             output().remark(distribution.saveShard(result, settings(), classPath(), files));
         }
         (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
-        if (search != null && result.finds().isEmpty()) {
+        if (search != null && result.failures().isEmpty()) {
             output().detail(new ScenarioSummary(result).pointer(search));
         } else if (search != null && settings().get(Settings.KEEP_GOING)) {
             output().detail("all failures are in " + FuzzReport.text(search));
         }
         report.errors().forEach(output()::remark);
-        result.primary().filter(find -> find.schedule() != null && find.error() == null).ifPresent(find -> {
+        result.primary().filter(failing -> failing.schedule() != null && failing.error() == null).ifPresent(failing -> {
             output().detail("replay it with");
-            output().line(find.replayCommand());
+            output().line(failing.replayCommand());
         });
         output().result(json);
     }

@@ -70,7 +70,8 @@ public final class Main {
      */
     static void start(String[] arguments, Environment environment) {
         Interrupts interrupts = environment.interrupts();
-        if (!interrupts.install(requested -> halt(environment, requested ? ExitCode.INTERRUPTED : ExitCode.REJECTED))) {
+        if (!interrupts
+                .install(requested -> halt(environment, requested ? ExitCode.INTERRUPTED : ExitCode.UNSUPPORTED))) {
             return;
         }
         ParentProcess.onEnd(() -> halt(environment, ExitCode.INTERRUPTED));

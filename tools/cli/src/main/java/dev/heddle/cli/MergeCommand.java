@@ -51,7 +51,8 @@ final class MergeCommand extends Subcommand {
     @Override
     public Integer call() {
         RunSummary.deleteSummary(Path.of(out));
-        List<Path> files = directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct().toList();
+        List<Path> files =
+                directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct().toList();
         if (files.isEmpty()) {
             throw new UsageException("there is no result of 'fuzz --shard' or 'test' in " + directories.get(0)
                     + "; give the directories that were passed to --out, or target/heddle/test of each module");

@@ -16,7 +16,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.explain.Explainer;
 import dev.heddle.runner.minimize.Minimization;
-import dev.heddle.runner.minimize.MinimizedFind;
+import dev.heddle.runner.minimize.MinimizedFailure;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.schedule.ScheduleFile;
@@ -60,7 +60,7 @@ final class MinimizeCommand extends Subcommand {
                             Faults.moves(resolved.target().faults(), resolved.target().preferences().weights()),
                             FreshExecutions.BY_DEFAULT, options);
             Header header = schedule.header().withNodes(resolved.header().nodes());
-            MinimizedFind result = new Minimization(context, resolved, files, terms)
+            MinimizedFailure result = new Minimization(context, resolved, files, terms)
                     .run(new Schedule(header, schedule.events()), source.origin(), 0);
             Explainer.Shown found = new Explainer.Shown("found", schedule, Path.of(file));
             Path page = !result.replayable() ? null : new Explainer(context, resolved, files)
@@ -71,7 +71,7 @@ final class MinimizeCommand extends Subcommand {
         }
     }
 
-    private int report(MinimizedFind result, Path page, Verifier verifier) {
+    private int report(MinimizedFailure result, Path page, Verifier verifier) {
         int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
         output().paragraph(new MinimizeReport(result).lines());
         if (page != null) {
@@ -85,7 +85,7 @@ final class MinimizeCommand extends Subcommand {
         return exit;
     }
 
-    private Json json(MinimizedFind result, int exit) {
+    private Json json(MinimizedFailure result, int exit) {
         MinimizeReport report = new MinimizeReport(result);
         Minimized minimized = result.minimized();
         return JsonParts.result(exit, report.message())

@@ -53,7 +53,8 @@ final class ReplayCommand extends Subcommand {
     @Option(names = "--trace", paramLabel = "FILE", description = "Write an explanation and all steps to a file.")
     private String trace;
 
-    @Option(names = {"--no-explanation", "--no-story"}, description = "Do not explain a violation, which takes further replays.")
+    @Option(names = {"--no-explanation", "--no-story"},
+            description = "Do not explain a violation, which takes further replays.")
     private boolean noExplanation;
 
     @Option(names = "--verifying", hidden = true, description = "Report a replay that exceeds a limit as an error.")
@@ -143,7 +144,7 @@ final class ReplayCommand extends Subcommand {
             Replay replay = new Replay(source.schedule(), lenient, times, trace != null || compared);
             Replay.Result result = source.followed(
                     () -> replay.run(resolved.target(), resolved.invariants(), this::writeTrace));
-            if (verifying && result.outcome() instanceof Outcome.Rejected end && end.uncontrolled().exceedsLimit()) {
+            if (verifying && result.outcome() instanceof Outcome.Unsupported end && end.uncontrolled().exceedsLimit()) {
                 // The limit depends on the machine, so reaching it does not disprove the violation.
                 return ReplayVerdict.failed(file, ExitCode.INTERNAL, end.uncontrolled().what());
             }

@@ -58,7 +58,7 @@ final class SuiteConclusion {
     private static Json json(TestVerdict verdict) {
         return new Json()
                 .put("name", verdict.name())
-                .put("outcome", verdict.outcome().ignoringAcceptance().id())
+                .put("outcome", verdict.outcome().jsonValue())
                 .put("known", verdict.outcome() == TestVerdict.Kind.KNOWN)
                 .put("accepted", verdict.outcome() == TestVerdict.Kind.ACCEPTED)
                 .put("fixed", verdict.outcome() == TestVerdict.Kind.FIXED)

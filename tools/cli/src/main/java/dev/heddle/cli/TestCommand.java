@@ -51,7 +51,8 @@ final class TestCommand extends Subcommand {
             description = "Look for tests only in this jar or directory of the classpath; repeatable.")
     private List<Path> scanned = new ArrayList<>();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The directory for the run's files (default: runs/test).")
+    @Option(names = "--out", paramLabel = "DIR",
+            description = "The directory for the run's files (default: runs/test).")
     private Path out = Path.of("runs", "test");
 
     @Option(names = "--reports", paramLabel = "DIR", description = "The directory for JUnit XML (default: --out).")
@@ -81,7 +82,8 @@ final class TestCommand extends Subcommand {
         }
         List<Path> paths = classPath.paths();
         if (paths.isEmpty()) {
-            throw new UsageException("missing --classpath; name the directories and jars of the tests and their libraries");
+            throw new UsageException(
+                    "missing --classpath; name the directories and jars of the tests and their libraries");
         }
         SuiteOptions options = options(paths);
         List<TestSelection> all = replays ? List.of(SuiteOptions.subject(options.kept().get(0)))

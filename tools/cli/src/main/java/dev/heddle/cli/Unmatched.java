@@ -1,6 +1,6 @@
 package dev.heddle.cli;
 
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.runner.Nearest;
 import java.util.List;
 import java.util.Set;
@@ -44,6 +44,6 @@ record Unmatched(String word, CommandLine command) {
         Set<String> known = new TreeSet<>(command.getCommandSpec().optionsMap().keySet());
         command.getSubcommands().values().forEach(sub -> known.addAll(sub.getCommandSpec().optionsMap().keySet()));
         known.removeIf(option -> !option.startsWith("--"));
-        return Likeness.hint(name, known);
+        return Similarity.hint(name, known);
     }
 }

@@ -112,7 +112,7 @@ class VerdictsTest {
     @Test
     void aRecoveryPhaseThatReachesItsLimitIsUndecided() {
         assertEquals(Set.of("no-progress"),
-                Bundled.of(Livelock.class.getName()).search(1, 5).tally().extent().undecided().keySet());
+                Bundled.of(Livelock.class.getName()).search(1, 5).tally().statistics().undecided().keySet());
     }
 
     @Test

@@ -65,10 +65,10 @@ class AuditCommandTest {
 
     @Test
     void uncontrolledBehaviorIsRejected() {
-        assertEquals(ExitCode.REJECTED, audit("toy", "--bug", ToyTargets.BLOCKING).exit());
+        assertEquals(ExitCode.UNSUPPORTED, audit("toy", "--bug", ToyTargets.BLOCKING).exit());
         CliRun recorded =
                 audit("toy", "--bug", ToyTargets.BLOCKING, "--record", directory.resolve("r").toString(), "--json");
-        assertEquals(ExitCode.REJECTED, recorded.exit(), recorded.toString());
+        assertEquals(ExitCode.UNSUPPORTED, recorded.exit(), recorded.toString());
         assertEquals("rejected", recorded.json().get("outcome"));
     }
 

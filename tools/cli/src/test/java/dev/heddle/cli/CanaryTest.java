@@ -66,7 +66,7 @@ class CanaryTest {
     @Test
     void aSocketEndsTheRunWithTheCulpritsStack() {
         CliRun run = heddle("fuzz", "OpensSocket", "--executions", "20", "--seed", "1", "--out", out.toString());
-        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit(), run.toString());
         assertTrue(run.out().contains("dev.heddle.canary.OpensSocket.listen"), run.toString());
     }
 
@@ -161,7 +161,7 @@ class CanaryTest {
     void outOfMemoryInAHandlerEndsTheRun() {
         CliRun run = heddle("fuzz", "Hooked", "--target-option", "in=memory", "--executions", "50", "--seed", "1",
                 "--out", out.toString());
-        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit(), run.toString());
         assertTrue(run.out().contains(" ran out of memory"), run.toString());
     }
 }

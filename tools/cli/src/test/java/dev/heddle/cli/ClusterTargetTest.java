@@ -55,7 +55,8 @@ class ClusterTargetTest {
     @Tag("nightly")
     void defectsOfAkkaAreExplainedInFifteenLines(String defect, String decision) {
         List<String> explanation = checkedExplanation(SCHEDULES.resolve(defect + ".schedule"));
-        assertTrue(explanation.size() <= 15 && explanation.toString().matches(".*" + decision + ".*"), explanation.toString());
+        assertTrue(explanation.size() <= 15 && explanation.toString().matches(".*" + decision + ".*"),
+                explanation.toString());
     }
 
     private static List<String> checkedExplanation(Path schedule) {
@@ -89,7 +90,8 @@ class ClusterTargetTest {
     @ValueSource(strings = {"1", "828524966"})
     void namesAMissingDowningProvider(String seed) throws IOException {
         Path config =
-                Files.writeString(directory.resolve("a.conf"), "akka.cluster.downing-provider-class = com.acme.Missing");
+                Files.writeString(directory.resolve("a.conf"),
+                        "akka.cluster.downing-provider-class = com.acme.Missing");
         CliRun run = distribution("fuzz", "cluster", "--config", "" + config, "--seed", seed, "--out", "" + directory);
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
         assertTrue(run.err().contains("com.acme.Missing"), run.err());

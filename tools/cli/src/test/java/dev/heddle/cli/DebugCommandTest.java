@@ -105,7 +105,7 @@ class DebugCommandTest {
     @Test
     void uncontrolledBehaviorIsReported() {
         CliRun run = toy("boot\n1\n", "debug", "toy", "--bug", ToyTargets.BLOCKING);
-        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit(), run.toString());
         assertTrue(run.out().contains("rejected: a handler of n2 waited for a lock\n  fix: do not wait"), run.out());
         assertEquals(ExitCode.OK, toy("boot\n1\nback\n", "debug", "toy", "--bug", ToyTargets.BLOCKING).exit());
     }
@@ -114,7 +114,7 @@ class DebugCommandTest {
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
     void aHandlerThatHangsIsRejectedAndItsThreadLeftBehind() {
         CliRun run = toy("boot\n1\n", "debug", "toy", "--bug", ToyTargets.HANGING);
-        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit(), run.toString());
         assertTrue(run.err().contains("a handler has been running for "), run.err());
     }
 

@@ -233,8 +233,8 @@ class FuzzCommandTest {
 
     @Test
     void aFindIsKeptInTheCorpus() {
-        Path corpus = out.resolve("corpus");
-        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--keep", "--corpus", corpus.toString());
+        Path corpus = out.resolve("regressions");
+        CliRun run = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--keep", "--regressions", corpus.toString());
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         assertTrue(Files.exists(corpus.resolve("toy-fair-share-7.schedule")), run.toString());
     }

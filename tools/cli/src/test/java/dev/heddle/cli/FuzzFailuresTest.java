@@ -48,7 +48,7 @@ class FuzzFailuresTest {
 
         public static void main(String[] arguments) {
             System.out.println("it was " + arguments[0]);
-            System.exit(ExitCode.REJECTED);
+            System.exit(ExitCode.UNSUPPORTED);
         }
     }
 
@@ -69,7 +69,7 @@ class FuzzFailuresTest {
     @Test
     void uncontrolledBehaviorInAFreshJvmIsRejected() {
         CliRun run = verifiedBy(Rejecting.class.getName());
-        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit(), run.toString());
         assertEquals("rejected", run.json().get("outcome"));
         assertEquals("in a fresh JVM: it was replay", ((Map<?, ?>) run.json().get("rejected")).get("what"));
         assertEquals(false, ((Map<?, ?>) run.json().get("found")).get("verified"));
@@ -95,7 +95,7 @@ class FuzzFailuresTest {
     @Test
     void uncontrolledBehaviorIsRejectedWithAStackTrace() {
         CliRun run = fuzz("--bug", ToyTargets.BLOCKING, "--seed", "3");
-        assertEquals(ExitCode.REJECTED, run.exit());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit());
         assertTrue(run.out().contains("waited for a lock"), run.out());
         assertTrue(run.out().contains("IllegalStateException: waited here"), run.out());
         assertTrue(run.out().contains("  at dev.heddle.cli.ToyTargets"), run.out());

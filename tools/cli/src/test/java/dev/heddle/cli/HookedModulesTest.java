@@ -87,6 +87,7 @@ class HookedModulesTest {
 
     private CliRun fuzz(String scenario, String... classPath) {
         return CliRun.distribution("fuzz", scenario, "--seed", "1", "--executions", "1", "--jobs", "1",
-                "--no-minimize", "--out", directory.toString(), "--classpath", String.join(File.pathSeparator, classPath));
+                "--no-minimize", "--out", directory.toString(), "--classpath",
+                String.join(File.pathSeparator, classPath));
     }
 }

@@ -155,7 +155,7 @@ class MinimizeCommandTest {
     @Test
     void uncontrolledBehaviorInTheScheduleIsRejected() throws IOException {
         CliRun run = minimize(saved(HEAD.replace("greedy-45", "greedy-45 blocking") + TWO_GREETINGS), "--json");
-        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit(), run.toString());
         assertEquals("rejected", run.json().get("outcome"));
         assertEquals("while minimizing, a handler of n3 waited for a lock: do not wait",
                 run.json().get("message"));
@@ -180,7 +180,7 @@ class MinimizeCommandTest {
 
         public static void main(String[] arguments) {
             System.out.println(arguments[1] + " n1 ran out of memory");
-            System.exit(ExitCode.REJECTED);
+            System.exit(ExitCode.UNSUPPORTED);
         }
     }
 
@@ -189,7 +189,7 @@ class MinimizeCommandTest {
         Path file = saved(HEAD + TWO_GREETINGS);
         CliRun run = CliRun.with(ToyMain.catalog(), new FreshJvm(Exhausted.class.getName()), "minimize",
                 file.toString(), "--out", out.toString());
-        assertEquals(ExitCode.REJECTED, run.exit(), run.toString());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit(), run.toString());
         Path unverified = out.resolve("toy-greedy-45-7/unrepeatable-minimized.schedule");
         assertTrue(run.out().contains(unverified + " n1 ran out of memory"), run.out());
         assertTrue(run.out().contains("DOES NOT REPEAT: in a strict replay of the minimized schedule"), run.out());

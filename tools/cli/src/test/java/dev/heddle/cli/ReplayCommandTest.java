@@ -231,7 +231,7 @@ class ReplayCommandTest {
     @Test
     void uncontrolledBehaviorIsRejected() {
         CliRun run = replay(violating, "--bug", ToyTargets.BLOCKING);
-        assertEquals(ExitCode.REJECTED, run.exit());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit());
         assertTrue(run.out().contains("waited for a lock"), run.out());
         assertTrue(run.out().contains("  at dev.heddle.cli.ToyTargets"), run.out());
     }
@@ -241,7 +241,7 @@ class ReplayCommandTest {
     @Tag("long")
     void aHandlerThatHangsIsRejectedAndItsThreadLeftBehind() {
         CliRun run = replay(violating, "--bug", ToyTargets.HANGING);
-        assertEquals(ExitCode.REJECTED, run.exit());
+        assertEquals(ExitCode.UNSUPPORTED, run.exit());
         assertTrue(run.out().contains("a handler has been running for "), run.out());
         assertTrue(run.out().contains("LockSupport.park"), run.out());
     }

@@ -124,7 +124,8 @@ class ReportCommandTest {
         Map<?, ?> events = CliRun.toy("export", file, "--json").json();
         assertEquals("toy", events.get("target"));
         assertEquals(6, ((List<?>) events.get("steps")).size());
-        assertEquals("error", CliRun.toy("export", directory.resolve("none").toString(), "--json").json().get("outcome"));
+        assertEquals("error",
+                CliRun.toy("export", directory.resolve("none").toString(), "--json").json().get("outcome"));
     }
 
     @Test

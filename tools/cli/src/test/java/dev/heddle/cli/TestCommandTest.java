@@ -55,7 +55,7 @@ class TestCommandTest {
         String schedule = (String) racy.get("schedule");
         assertEquals(ExitCode.VIOLATION, heddle("replay", schedule).exit());
         Files.copy(Path.of(schedule), Files.createDirectory(out.resolve("kept")).resolve("racy.schedule"));
-        CliRun kept = test("OwnFutures", "--executions", "1", "--corpus", out.resolve("kept").toString());
+        CliRun kept = test("OwnFutures", "--executions", "1", "--regressions", out.resolve("kept").toString());
         assertTrue(kept.out().startsWith("flaky: dev.heddle.cases.OwnFutures#racy fails in its saved"), kept.out());
     }
 
@@ -139,7 +139,7 @@ class TestCommandTest {
     @Tag("long")
     void anUnsupportedTestFailsTheRunUnlessItIsAccepted() throws IOException {
         CliRun refused = test("PartlyUnsupported", "--executions", "1");
-        assertEquals(ExitCode.REJECTED, refused.exit(), refused.toString());
+        assertEquals(ExitCode.UNSUPPORTED, refused.exit(), refused.toString());
         assertTrue(refused.err().contains("use --accept-unsupported"), refused.toString());
         assertTrue(Files.readString(out.resolve("summary.md")).contains("**no pass**: 1 test is unsupported"));
         assertEquals(ExitCode.OK,

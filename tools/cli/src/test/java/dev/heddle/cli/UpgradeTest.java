@@ -109,7 +109,7 @@ class UpgradeTest {
 
     @Test
     void aJournalThatKeepsObjectsIsRefused() {
-        String text = fuzz("keptObjects", ExitCode.REJECTED);
+        String text = fuzz("keptObjects", ExitCode.UNSUPPORTED);
         assertTrue(text.contains("test-serialization = on"), text);
     }
 }

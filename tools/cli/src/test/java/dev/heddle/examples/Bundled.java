@@ -105,8 +105,8 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
     }
 
     /**
-     * Asserts that each seed violates the invariant within the execution limit, that the failure replays, and that there
-     * is no violation with the bug off.
+     * Asserts that each seed violates the invariant within the execution limit, that the failure replays, and that
+     * there is no violation with the bug off.
      */
     public void breaks(String invariant, int seeds, long executions) {
         for (int seed = 1; seed <= seeds; seed++) {
@@ -124,9 +124,9 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
      */
     public Schedule find(String invariant, long seed, long executions) {
         SearchResult result = search(seed, executions);
-        assertFalse(result.finds().isEmpty(), "seed " + seed + " finds nothing in " + executions + " executions");
-        Schedule found = result.finds().get(0).schedule();
-        Outcome outcome = result.finds().get(0).outcome();
+        assertFalse(result.failures().isEmpty(), "seed " + seed + " finds nothing in " + executions + " executions");
+        Schedule found = result.failures().get(0).schedule();
+        Outcome outcome = result.failures().get(0).outcome();
         assertTrue(outcome instanceof Outcome.Violated v && v.violation().invariant().endsWith(invariant),
                 "seed " + seed + ": " + outcome);
         try (Replayer replayer = replayer()) {
@@ -156,7 +156,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
     /** Asserts that fuzzing finds no violation. */
     public void isSilent(long executions) {
         SearchResult result = search(1, executions);
-        assertEquals(List.of(), result.finds());
+        assertEquals(List.of(), result.failures());
         assertEquals(executions, result.tally().executions());
     }
 
@@ -187,7 +187,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
             try (Replayer replayer = of(header).replayer()) {
                 Outcome outcome = replayer.strict(schedule, StepListener.NONE).outcome();
                 assertTrue(outcome instanceof Outcome.Violated v
-                        && v.violation().sameShape(header.violation()), file + ": " + outcome);
+                        && v.violation().sameSignature(header.violation()), file + ": " + outcome);
                 TargetFactory factory = factory(header.target());
                 ExplanationFile.check(file, ResolvedTarget.open(() -> factory, header, "")
                         .explanation(schedule, ((Outcome.Violated) outcome).violation()).lines());

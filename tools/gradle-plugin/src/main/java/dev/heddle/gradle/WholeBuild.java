@@ -72,7 +72,8 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
 
     /** Returns the summary files. Saved schedules are in subdirectories. */
     private static List<File> results(List<File> directories) {
-        return directories.stream().distinct().map(directory -> directory.listFiles(File::isFile)).filter(Objects::nonNull)
+        return directories.stream().distinct().map(directory -> directory.listFiles(File::isFile))
+                .filter(Objects::nonNull)
                 .flatMap(files -> List.of(files).stream()).toList();
     }
 }

@@ -18,9 +18,9 @@ import java.util.function.Predicate;
  * @param bound the number of the first execution that is not needed
  * @param nanos the time between the beginning of the search and the last change
  * @param blocks the assigned but unfinished executions
- * @param finds the lowest execution number for each kind of failure
+ * @param failures the lowest execution number for each kind of failure
  */
-record SearchState(long frontier, long bound, long nanos, List<Block> blocks, SortedMap<String, Long> finds) {
+record SearchState(long frontier, long bound, long nanos, List<Block> blocks, SortedMap<String, Long> failures) {
     /**
      * Executions that a worker runs in order.
      *
@@ -70,19 +70,19 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
         if (left.isPresent()) {
             all.remove(left.get());
             all.add(new Block(left.get().from(), left.get().to(), request.worker()));
-            return new SearchState(frontier, bound, nanos, all, finds);
+            return new SearchState(frontier, bound, nanos, all, failures);
         } else if (frontier >= bound) {
             return rest;
         }
         long to = request.size() < bound - frontier ? frontier + request.size() : bound;
         all.add(new Block(frontier, to, request.worker()));
-        return new SearchState(to, bound, Math.max(nanos, request.nanos()), all, finds);
+        return new SearchState(to, bound, Math.max(nanos, request.nanos()), all, failures);
     }
 
     /** Removes a finished block. */
     SearchState without(Block finished) {
         List<Block> rest = blocks.stream().filter(block -> !block.equals(finished)).toList();
-        return new SearchState(frontier, bound, nanos, rest, finds);
+        return new SearchState(frontier, bound, nanos, rest, failures);
     }
 
     /**
@@ -91,7 +91,7 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
      * @param last true if no later execution is needed
      */
     SearchState found(String kind, long execution, boolean last) {
-        SortedMap<String, Long> all = new TreeMap<>(finds);
+        SortedMap<String, Long> all = new TreeMap<>(failures);
         all.merge(kind, execution, Math::min);
         SearchState found = new SearchState(frontier, bound, nanos, blocks, all);
         return last ? found.endAt(execution) : found;
@@ -100,11 +100,11 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
     /** Ends the search before the given execution. */
     private SearchState endAt(long execution) {
         List<Block> needed = blocks.stream().filter(block -> block.from() < execution).toList();
-        return new SearchState(frontier, Math.min(bound, execution), nanos, needed, finds);
+        return new SearchState(frontier, Math.min(bound, execution), nanos, needed, failures);
     }
 
     /** Stops assigning new blocks at the given elapsed time; assigned blocks still finish. */
     SearchState timeIsUp(long nowNanos) {
-        return new SearchState(frontier, Math.min(bound, frontier), Math.max(nanos, nowNanos), blocks, finds);
+        return new SearchState(frontier, Math.min(bound, frontier), Math.max(nanos, nowNanos), blocks, failures);
     }
 }

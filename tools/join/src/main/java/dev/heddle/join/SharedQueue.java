@@ -1,13 +1,13 @@
 package dev.heddle.join;
 
 import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.join.SearchState.Block;
 import dev.heddle.join.SearchState.Request;
-import dev.heddle.runner.search.RepeatedFinds;
+import dev.heddle.runner.search.RepeatedFailures;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,11 +27,11 @@ final class SharedQueue implements ExecutionQueue {
     private final long earlierNanos;
     private final Map<Thread, Worker> workers = new ConcurrentHashMap<>();
     /** This process's lowest execution number for each kind of failure. */
-    private final Map<String, Long> finds = new ConcurrentSkipListMap<>();
+    private final Map<String, Long> failures = new ConcurrentSkipListMap<>();
     /** This process's lowest failing execution after which no later execution is needed. */
     private volatile Map.Entry<String, Long> last;
     /** The other processes' failures, once all executions are finished. */
-    private RepeatedFinds repeated;
+    private RepeatedFailures repeated;
     private volatile long bound;
     private volatile boolean stopped;
 
@@ -74,31 +74,32 @@ final class SharedQueue implements ExecutionQueue {
         return request.nanos() > options.timeNanos();
     }
 
-    private synchronized RepeatedFinds repeated(SearchState state) {
+    private synchronized RepeatedFailures repeated(SearchState state) {
         if (repeated == null) {
-            repeated = new RepeatedFinds(
-                    state.finds().values().stream().filter(find -> !finds.containsValue(find)).sorted().toList());
+            repeated = new RepeatedFailures(
+                    state.failures().values().stream().filter(failing -> !failures.containsValue(failing)).sorted()
+                            .toList());
         }
         return repeated;
     }
 
     @Override
-    public void found(Find find, boolean isLast) {
+    public void found(FailingExecution failing, boolean isLast) {
         synchronized (this) {
             if (repeated != null) {
-                repeated.found(find, isLast);
+                repeated.found(failing, isLast);
                 return;
             }
         }
-        String kind = options.kindOf(find).replaceAll("\\R", " ");
-        boolean isNew = finds.merge(kind, find.execution(), Math::min) == find.execution();
-        if (isLast && (last == null || find.execution() < last.getValue())) {
-            last = Map.entry(kind, find.execution());
+        String kind = options.kindOf(failing).replaceAll("\\R", " ");
+        boolean isNew = failures.merge(kind, failing.execution(), Math::min) == failing.execution();
+        if (isLast && (last == null || failing.execution() < last.getValue())) {
+            last = Map.entry(kind, failing.execution());
         }
         if (isLast || isNew) {
             // The worker may hang, and then never finish its block. All executions before the failure are done.
             Block finished = workers.values().stream()
-                    .filter(worker -> isLast && worker.next == find.execution() + 1)
+                    .filter(worker -> isLast && worker.next == failing.execution() + 1)
                     .map(worker -> worker.block).findFirst().orElse(null);
             update(search -> search.without(finished));
         }
@@ -121,15 +122,15 @@ final class SharedQueue implements ExecutionQueue {
 
     /** Returns the kinds of failure that this process found. */
     Set<String> kinds() {
-        return finds.keySet();
+        return failures.keySet();
     }
 
     /** Updates the shared state, adding the local failures again in case they were lost. */
     private SearchState update(UnaryOperator<SearchState> change) {
         SearchState state = members.update(search -> {
             SearchState known = search;
-            for (Map.Entry<String, Long> find : finds.entrySet()) {
-                known = known.found(find.getKey(), find.getValue(), false);
+            for (Map.Entry<String, Long> failing : failures.entrySet()) {
+                known = known.found(failing.getKey(), failing.getValue(), false);
             }
             return change.apply(last == null ? known : known.found(last.getKey(), last.getValue(), true));
         });

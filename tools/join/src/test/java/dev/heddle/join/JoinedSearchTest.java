@@ -12,9 +12,9 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.Extent;
-import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.fuzz.SearchOptions;
+import dev.heddle.harness.fuzz.SearchStatistics;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.RunOptions;
@@ -94,9 +94,10 @@ class JoinedSearchTest {
         return new SearchOptions(null, Set.of(), run, null, null, 50_000, Long.MAX_VALUE, 1, keepGoing);
     }
 
-    private static Find find(long execution) {
+    private static FailingExecution find(long execution) {
         Violation violation = Violation.of("kind" + execution % 10, List.of(), "");
-        return new Find(execution, new Outcome.Violated(violation), new Schedule(Header.of("x", 1, 1), List.of()));
+        return new FailingExecution(execution, new Outcome.Violated(violation),
+                new Schedule(Header.of("x", 1, 1), List.of()));
     }
 
     /** Returns a task that runs a member and returns its failures. The member vanishes at a given execution. */
@@ -153,7 +154,7 @@ class JoinedSearchTest {
         Schedule crash = new Schedule(Header.of("x", 1, 1), List.of(Faults.VOCABULARY.parse("crash n1")));
         for (long i = queue.next(); i >= 0; i = queue.next()) {
             if (i == 5 || i == 15) {
-                queue.found(i == 5 ? find(i) : new Find(i, find(i).outcome(), crash), false);
+                queue.found(i == 5 ? find(i) : new FailingExecution(i, find(i).outcome(), crash), false);
             }
         }
 
@@ -175,7 +176,7 @@ class JoinedSearchTest {
         JoinedSearch other = join();
         one.queue(options(false));
         other.queue(options(false));
-        Tally tally = new Tally(10, 20, 3, 2, Extent.NONE, 2_000_000_000L);
+        Tally tally = new Tally(10, 20, 3, 2, SearchStatistics.NONE, 2_000_000_000L);
         assertEquals(1, one.processes(tally).size());
         assertEquals(
                 Set.of("127.0.0.1:" + ports.get(0) + "  10 executions, 5/s",

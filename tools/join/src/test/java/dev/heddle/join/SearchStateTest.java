@@ -49,7 +49,7 @@ class SearchStateTest {
     @Test
     void lowestExecutionOfEachKindIsKept() {
         SearchState found = TWO_BLOCKS.found("x", 15, false).found("y", 12, false).found("x", 3, false);
-        assertEquals(Map.of("x", 3L, "y", 12L), found.finds());
+        assertEquals(Map.of("x", 3L, "y", 12L), found.failures());
     }
 
     @Test

@@ -74,7 +74,7 @@ public @interface HeddleTest {
     int jobs() default 1;
 
     /** The directory of schedules that are replayed first, relative to the project. */
-    String corpus() default "src/test/heddle";
+    String regressions() default "src/test/heddle";
 
     /** Any other settings, each {@code NAME=VALUE}, such as {@code rounds=3} or {@code accept=known.txt}. */
     String[] settings() default {};

@@ -1,6 +1,6 @@
 package dev.heddle.junit;
 
-import dev.heddle.runner.suite.OrderPlan;
+import dev.heddle.runner.suite.InterleavingPlan;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -24,5 +24,5 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SimulatedExtension.class)
 public @interface Simulated {
     /** The number of schedules. With 1, the schedule is always the same. */
-    int executions() default OrderPlan.EXECUTIONS;
+    int executions() default InterleavingPlan.EXECUTIONS;
 }

@@ -3,7 +3,7 @@ package dev.heddle.junit;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.EmbeddedSuite;
-import dev.heddle.runner.suite.OrderPlan;
+import dev.heddle.runner.suite.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.lang.reflect.Method;
 import java.util.Comparator;
@@ -70,7 +70,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
         Optional<Simulated> ofMethod = AnnotationSupport.findAnnotation(context.getTestMethod(), Simulated.class);
         List<String> tests = ofMethod.isPresent() ? List.of(test) : List.of();
         int executions = ofMethod.or(() -> AnnotationSupport.findAnnotation(type, Simulated.class))
-                .map(Simulated::executions).orElse(OrderPlan.EXECUTIONS);
+                .map(Simulated::executions).orElse(InterleavingPlan.EXECUTIONS);
         return once(new TestSelection(type.getName(), tests), context, () -> EmbeddedSuite.simulate(
                 type, tests, executions, name -> context.getConfigurationParameter(name).orElse(null)));
     }

@@ -1,7 +1,7 @@
 package dev.heddle.junit;
 
 import dev.heddle.runner.suite.EmbeddedSuite;
-import dev.heddle.runner.suite.OrderPlan;
+import dev.heddle.runner.suite.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class SimulatedRunner extends Runner implements Filterable {
     @Override
     public void run(RunNotifier notifier) {
         List<String> tests = filtered ? methods : List.of();
-        for (TestVerdict verdict : EmbeddedSuite.judge(type, tests, OrderPlan.EXECUTIONS, System::getProperty)) {
+        for (TestVerdict verdict : EmbeddedSuite.judge(type, tests, InterleavingPlan.EXECUTIONS, System::getProperty)) {
             Description test = Description.createTestDescription(type, verdict.test());
             notifier.fireTestStarted(test);
             if (verdict.failsBuild()) {

@@ -46,7 +46,7 @@ class OwnTaskTest {
     void aSearchIsNotNestedInASimulation() {
         // A method with @HeddleTest is no existing test, and gets no verdict.
         List<TestVerdict> verdicts = simulate("checks", "isAnnotated");
-        assertEquals(List.of(TestVerdict.Kind.REJECTED),
+        assertEquals(List.of(TestVerdict.Kind.UNSUPPORTED),
                 verdicts.stream().map(TestVerdict::outcome).toList(), verdicts::toString);
         assertTrue(verdicts.stream().allMatch(verdict -> verdict.lines().toString().contains("cannot be nested")),
                 verdicts::toString);

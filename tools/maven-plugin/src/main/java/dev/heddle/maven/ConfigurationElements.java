@@ -1,6 +1,6 @@
 package dev.heddle.maven;
 
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ConfigurationElements {
 
     private static String fix(String name, List<String> parameters) {
         List<String> settings = Settings.all().stream().map(Setting::name).toList();
-        return Likeness.nearest(name, Stream.concat(parameters.stream(), settings.stream()).toList())
+        return Similarity.nearest(name, Stream.concat(parameters.stream(), settings.stream()).toList())
                 .map(near -> "did you mean <" + near + ">" + (settings.contains(near) ? " within <settings>?" : "?"))
                 .orElse("mvn heddle:help -Ddetail lists all parameters");
     }

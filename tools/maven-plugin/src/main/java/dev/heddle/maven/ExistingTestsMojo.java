@@ -39,7 +39,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     private static final int PASSED = 0;
     private static final int USAGE = 2;
     private static final int FAILED = 10;
-    private static final int REJECTED = 13;
+    private static final int UNSUPPORTED = 13;
 
     private static final String SKIPPING = "; or leave the goal out with -Dheddle.skip";
 
@@ -137,7 +137,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                     .put("--time", timeLeft(remaining)).putAll("--classpath", classPath(launch, temporary)), launch,
                     List.of("-Dheddle.replay=" + replayCommand(), "-Dheddle.module=" + base()));
             int exit = (int) result.number("exit");
-            if (!List.of(PASSED, FAILED, REJECTED).contains(exit) && (exit != USAGE || !result.has("tests"))) {
+            if (!List.of(PASSED, FAILED, UNSUPPORTED).contains(exit) && (exit != USAGE || !result.has("tests"))) {
                 throw new MojoExecutionException(result.text("message"));
             }
             getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
@@ -164,7 +164,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         boolean relative = modules().size() == 1 && Path.of(launch.directory()).equals(base());
         Function<Path, Path> shown = path -> relative ? relative(path) : base().resolve(path);
         // The time is divided among the modules.
-        SettingValues own = values().without(Settings.TIME).with(Settings.CORPUS, shown.apply(corpus()));
+        SettingValues own = values().without(Settings.TIME).with(Settings.REGRESSIONS, shown.apply(regressions()));
         if (own.has(Settings.ACCEPT)) {
             own = own.with(Settings.ACCEPT, shown.apply(own.get(Settings.ACCEPT)));
         }
@@ -218,7 +218,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 Path.of(project().getBuild().getTestOutputDirectory(), target.group(1).replace('.', '/') + ".class"));
         return modules().stream().filter(module -> !module.getPackaging().equals("pom"))
                 .map(module -> module.getBasedir().toPath())
-                .filter(directory -> directory.resolve(file).startsWith(directory) && Files.exists(directory.resolve(file)))
+                .filter(directory -> directory.resolve(file).startsWith(directory)
+                        && Files.exists(directory.resolve(file)))
                 .max(Comparator.comparingInt(Path::getNameCount)).map(base()::equals).orElse(hasClass);
     }
 
@@ -231,7 +232,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
 
     /** Returns a run's failure. A run that checked no tests is left to the build-wide verdict. */
     private static Optional<MojoFailureException> failureOf(ResultJson result) {
-        return Optional.of(result).filter(json -> json.number("exit") == FAILED || json.number("exit") == REJECTED)
+        return Optional.of(result).filter(json -> json.number("exit") == FAILED || json.number("exit") == UNSUPPORTED)
                 .map(json -> new MojoFailureException(
                         json.text("message") + "; see above, and " + json.text("report")));
     }

@@ -50,7 +50,7 @@ final class FuzzMojo extends HeddleMojo {
     }
 
     private Case fuzz(String scenario) throws IOException {
-        SearchSettings search = SearchSettings.inBuild(values().with(Settings.CORPUS, corpus()));
+        SearchSettings search = SearchSettings.inBuild(values().with(Settings.REGRESSIONS, regressions()));
         Options options = new Options("fuzz", scenario, "--as-test").put("--out", out())
                 .add(search.values().arguments(supportedSettings()));
         String name = search.caseName();

@@ -267,8 +267,8 @@ abstract class HeddleMojo extends AbstractMojo {
         return reports.toPath();
     }
 
-    final Path corpus() {
-        return relative(values.get(Settings.CORPUS));
+    final Path regressions() {
+        return relative(values.get(Settings.REGRESSIONS));
     }
 
     /**

@@ -34,21 +34,21 @@ final class ReplayMojo extends HeddleMojo {
 
     @Override
     List<Setting<?>> supportedSettings() {
-        return List.of(Settings.CORPUS);
+        return List.of(Settings.REGRESSIONS);
     }
 
     @Override
     void run() throws IOException, MojoExecutionException, MojoFailureException {
         deleteReports(List.of(REPORT));
-        List<String> files = schedules == null || schedules.isEmpty() ? corpusSchedules() : schedules;
+        List<String> files = schedules == null || schedules.isEmpty() ? regressionSchedules() : schedules;
         if (files.isEmpty() && calledDirectly() && modules().size() == 1) {
-            throw new MojoFailureException("nothing was replayed, because there are no schedules in " + corpus()
+            throw new MojoFailureException("nothing was replayed, because there are no schedules in " + regressions()
                     + "; copy one there, or name it with -Dheddle.schedules=FILE");
         } else if (files.isEmpty()) {
-            getLog().info("there are no schedules in " + corpus());
+            getLog().info("there are no schedules in " + regressions());
             return;
         }
-        directory = directoryOfAll(base().resolve(corpus()), files.stream().map(base()::resolve).toList());
+        directory = directoryOfAll(base().resolve(regressions()), files.stream().map(base()::resolve).toList());
         List<Case> cases = new ArrayList<>();
         for (ResultJson result : replay(files)) {
             Case judged = result.testCase(result.text("schedule"));
@@ -58,9 +58,9 @@ final class ReplayMojo extends HeddleMojo {
     }
 
     /** Returns the regression schedules, sorted by path. */
-    private List<String> corpusSchedules() throws IOException {
-        Path corpus = base().resolve(corpus());
-        try (Stream<Path> files = Files.isDirectory(corpus) ? Files.walk(corpus) : Stream.empty()) {
+    private List<String> regressionSchedules() throws IOException {
+        Path regressions = base().resolve(regressions());
+        try (Stream<Path> files = Files.isDirectory(regressions) ? Files.walk(regressions) : Stream.empty()) {
             return files.sorted().map(file -> relative(file).toString()).filter(f -> f.endsWith(".schedule")).toList();
         }
     }
@@ -81,9 +81,9 @@ final class ReplayMojo extends HeddleMojo {
     /**
      * Returns the regression schedule directory if it contains all schedules, otherwise their lowest common directory.
      */
-    static Path directoryOfAll(Path corpus, List<Path> schedules) {
+    static Path directoryOfAll(Path regressions, List<Path> schedules) {
         List<Path> files = schedules.stream().map(ReplayMojo::normal).toList();
-        Path directory = normal(corpus);
+        Path directory = normal(regressions);
         if (!holds(directory, files)) {
             directory = files.get(0).getParent();
         }

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class CommandLineTest {
     private static final List<String> LINES = List.of(
-            "heddle: the failure could not be verified", "  log: unknown bug 'x'", "heddle: unknown bug 'x' (see --help)",
+            "heddle: the failure could not be verified", "  log: unknown bug 'x'",
+            "heddle: unknown bug 'x' (see --help)",
             "  at X");
 
     @Test

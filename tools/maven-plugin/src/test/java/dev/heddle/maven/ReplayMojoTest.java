@@ -9,16 +9,16 @@ import org.junit.jupiter.api.Test;
 
 class ReplayMojoTest {
     private static final Path PROJECT = Path.of("project").toAbsolutePath();
-    private static final Path CORPUS = PROJECT.resolve("src/test/heddle");
+    private static final Path REGRESSIONS = PROJECT.resolve("src/test/heddle");
 
     private static Path directory(String... schedules) {
-        return ReplayMojo.directoryOfAll(CORPUS, Stream.of(schedules).map(PROJECT::resolve).toList());
+        return ReplayMojo.directoryOfAll(REGRESSIONS, Stream.of(schedules).map(PROJECT::resolve).toList());
     }
 
     @Test
     void corpusScheduleIsNamedByItsRelativePath() {
-        assertEquals(CORPUS, directory("src/test/heddle/x/a.schedule"));
-        assertEquals(CORPUS, directory("src/test/heddle/x/a.schedule", "src/test/heddle/x/../y/a.schedule"));
+        assertEquals(REGRESSIONS, directory("src/test/heddle/x/a.schedule"));
+        assertEquals(REGRESSIONS, directory("src/test/heddle/x/a.schedule", "src/test/heddle/x/../y/a.schedule"));
     }
 
     @Test
@@ -27,7 +27,7 @@ class ReplayMojoTest {
         assertEquals(PROJECT.resolve("runs"), directory("runs/z/a.schedule", "runs/y/../x/a.schedule"));
         assertEquals(PROJECT, directory("runs/z/a.schedule", "src/test/heddle/a.schedule"));
         assertEquals(PROJECT.getParent(), directory("runs/z/a.schedule", "../runs/z/a.schedule"));
-        assertEquals(PROJECT.getRoot(), ReplayMojo.directoryOfAll(CORPUS,
+        assertEquals(PROJECT.getRoot(), ReplayMojo.directoryOfAll(REGRESSIONS,
                 List.of(PROJECT.resolve("a.schedule"), PROJECT.getRoot().resolve("no such directory/a.schedule"))));
     }
 }

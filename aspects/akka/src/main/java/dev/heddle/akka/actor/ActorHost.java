@@ -176,7 +176,7 @@ public abstract class ActorHost {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
             Activity.current().answered(client);
-            port.respond(new Response(from, client, operation, reply(message, ErrorAnswers.isError(message))));
+            port.respond(new Response(from, client, operation, reply(message, ErrorReplies.isError(message))));
         }
     }
 }

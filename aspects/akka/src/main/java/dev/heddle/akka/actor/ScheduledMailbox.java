@@ -93,7 +93,7 @@ public final class ScheduledMailbox extends Job {
     void schedule(Mailbox scheduled, DispatcherThreads on) {
         mailbox = scheduled;
         threads = on;
-        place();
+        location();
     }
 
     /** Called after a message or system message is enqueued, and after a node crashes. */
@@ -105,12 +105,12 @@ public final class ScheduledMailbox extends Job {
             update();
         } else {
             withdraw();
-            place();
+            location();
         }
     }
 
     /** Hands the mailbox to the threads of the node on whose behalf its next turn runs. */
-    private void place() {
+    private void location() {
         waitsIn = processOfNext();
         if (waitsIn == null) {
             // An actor on a crashed node handles no more messages, but it has to stop.
@@ -207,7 +207,7 @@ public final class ScheduledMailbox extends Job {
         if (processOfNext() == null) {
             run();
         } else {
-            place();
+            location();
         }
     }
 

@@ -158,7 +158,7 @@ public final class TestHost extends RemotingHost {
         }
         if (message instanceof StopChild stop && stop.child() instanceof ActorRefWithCell child) {
             sends(child.underlying(), new Terminate());
-        } else if (message instanceof Terminate && !program.place(new Throwable().getStackTrace()).isEmpty()) {
+        } else if (message instanceof Terminate && !program.location(new Throwable().getStackTrace()).isEmpty()) {
             notes.add(Note.Kind.ACTION, Clause.of(Clause.Type.STOP, "stops %s", name(receiver)), name(receiver));
         } else if (!(message instanceof SystemMessage)
                 && !(receiver instanceof ActorCell cell && cell.dispatcher() instanceof Dispatcher)

@@ -19,7 +19,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.harness.library.ClusterPaths;
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.system.cluster.Reunited;
 import dev.heddle.system.property.DefinedProperty;
 import java.io.File;
@@ -121,7 +121,7 @@ final class EmptyCluster {
     private static void check(String what, String name, Set<String> known) {
         if (!known.contains(name)) {
             throw new IllegalArgumentException(
-                    "the split-brain resolver has no " + what + " '" + name + "'" + Likeness.hint(name, known));
+                    "the split-brain resolver has no " + what + " '" + name + "'" + Similarity.hint(name, known));
         }
     }
 }

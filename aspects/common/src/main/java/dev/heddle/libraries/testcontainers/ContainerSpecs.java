@@ -82,7 +82,8 @@ final class ContainerSpecs {
         String directory = path.endsWith("/") ? path : path + "/";
         File[] children = source.listFiles();
         if (source.isFile()) {
-            files.put(path.equals(directory) ? directory + source.getName() : path, Files.readAllBytes(source.toPath()));
+            files.put(path.equals(directory) ? directory + source.getName() : path,
+                    Files.readAllBytes(source.toPath()));
         } else if (children == null || children.length == 0) {
             files.put(directory, new byte[0]);
         } else {

@@ -32,14 +32,14 @@ public final class DockerStub {
     public static Object answerOfFactory(String method) {
         return switch (method) {
             case "client" -> Proxy.newProxyInstance(
-                    DockerClient.class.getClassLoader(), new Class<?>[] {DockerClient.class}, DockerStub::answer);
+                    DockerClient.class.getClassLoader(), new Class<?>[] {DockerClient.class}, DockerStub::reply);
             case "dockerHostIpAddress" -> "localhost";
             case "checkMountableFile" -> true;
             default -> throw refusalOfCall(method);
         };
     }
 
-    private static Object answer(Object client, Method method, Object[] arguments) {
+    private static Object reply(Object client, Method method, Object[] arguments) {
         return switch (method.getName()) {
             case "authConfig" -> null;
             case "toString" -> "Heddle";

@@ -38,14 +38,15 @@ class MigrationsTest {
         Path directory = Files.createDirectories(Path.of("migrations"));
         Files.writeString(directory.resolve("V1__orders.sql"), "CREATE TABLE orders (id INT PRIMARY KEY);");
         Files.writeString(directory.resolve("V2__invoices.sql"), "CREATE TABLE invoices (id INT PRIMARY KEY);");
-        Flyway.configure().dataSource(URL, "shop", "").locations("filesystem:" + directory).callbacks(new BaseCallback() {
-            @Override
-            public void handle(Event event, Context context) {
-                if (event == Event.AFTER_EACH_MIGRATE && new File("crashed-once").mkdir()) {
-                    Runtime.getRuntime().halt(9);
-                }
-            }
-        }).load().migrate();
+        Flyway.configure().dataSource(URL, "shop", "").locations("filesystem:" + directory)
+                .callbacks(new BaseCallback() {
+                    @Override
+                    public void handle(Event event, Context context) {
+                        if (event == Event.AFTER_EACH_MIGRATE && new File("crashed-once").mkdir()) {
+                            Runtime.getRuntime().halt(9);
+                        }
+                    }
+                }).load().migrate();
     }
 
     @SuppressWarnings("deprecation")

@@ -1,6 +1,6 @@
 package dev.heddle.examples.explanations;
 
-import dev.heddle.explanationfiles.SavedFinds;
+import dev.heddle.explanationfiles.SavedSchedules;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -9,25 +9,25 @@ import org.junit.jupiter.api.Test;
 @Tag("nightly")
 class ExplanationsTest {
     @AutoClose
-    private static final SavedFinds FINDS = new SavedFinds(ExplanationsTest.class);
+    private static final SavedSchedules SCHEDULES = new SavedSchedules(ExplanationsTest.class);
 
     @Test
     void namesThePoisonPillAndTheDeadLetter() throws Exception {
-        FINDS.tells("PassivatedCustomer", "PoisonPill", "dead letter");
+        SCHEDULES.tells("PassivatedCustomer", "PoisonPill", "dead letter");
     }
 
     @Test
     void namesTheClosedConnectionAndItsSetting() throws Exception {
-        FINDS.tells("KeepAliveRace", "backend closes", "akka.http.server.idle-timeout");
+        SCHEDULES.tells("KeepAliveRace", "backend closes", "akka.http.server.idle-timeout");
     }
 
     @Test
     void namesTheRefusedOffer() throws Exception {
-        FINDS.tells("QueueOffers", "Too many concurrent offers");
+        SCHEDULES.tells("QueueOffers", "Too many concurrent offers");
     }
 
     @Test
     void namesTheWritesAndTheCommit() throws Exception {
-        FINDS.tells("EarlyCommit", "Broker.append", "committed from 0");
+        SCHEDULES.tells("EarlyCommit", "Broker.append", "committed from 0");
     }
 }

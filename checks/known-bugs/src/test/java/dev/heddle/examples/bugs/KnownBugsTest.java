@@ -69,6 +69,7 @@ class KnownBugsTest {
         Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
         TargetFactory targets = SEARCH.targets(bug.scenario(), bug.affected());
         ExplanationFile.check(file,
-                ResolvedTarget.open(() -> targets, schedule.header(), "").explanation(schedule, end.violation()).lines());
+                ResolvedTarget.open(() -> targets, schedule.header(), "").explanation(schedule, end.violation())
+                        .lines());
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.explanationfiles.SavedFinds;
+import dev.heddle.explanationfiles.SavedSchedules;
 import dev.heddle.harness.coverage.NetworkBehavior;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.NetworkFault;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Heddle's half of observations.txt. The script {@code run} checks the same rows on Linux. */
 class InventoryTest {
     @AutoClose
-    private static final SavedFinds FINDS = new SavedFinds(InventoryTest.class);
+    private static final SavedSchedules SCHEDULES = new SavedSchedules(InventoryTest.class);
 
     @ParameterizedTest
     @MethodSource("dev.heddle.examples.network.Observation#all")
@@ -43,7 +43,7 @@ class InventoryTest {
         Schedule schedule = new Schedule(header, Stream.of((row.events() + "; at 60s end").split("; "))
                 .filter(line -> !line.isEmpty()).map(line -> line.replace("at 0s", "at 1s"))
                 .map(Faults.VOCABULARY::parse).toList());
-        try (ResolvedTarget target = FINDS.open(header)) {
+        try (ResolvedTarget target = SCHEDULES.open(header)) {
             Outcome outcome = Replay.recording(schedule).run(target.target(), target.invariants()).outcome();
 
             String detail = assertInstanceOf(Outcome.Violated.class, outcome).violation().detail();

@@ -117,8 +117,9 @@ class SessionsTest {
     void aDoubleChargeIsMinimizedToOneSessionWithOneStepAndOneFault() throws IOException {
         String explanation = finds("charged-once violated", () -> shop("fresh-key"));
 
-        List<String> events = Files.readAllLines(Path.of(explanation.replaceFirst("(?s).*heddle.schedule=(\\S+).*", "$1")))
-                .stream().filter(line -> line.startsWith("at ") && !line.endsWith(" end")).toList();
+        List<String> events =
+                Files.readAllLines(Path.of(explanation.replaceFirst("(?s).*heddle.schedule=(\\S+).*", "$1")))
+                        .stream().filter(line -> line.startsWith("at ") && !line.endsWith(" end")).toList();
         assertEquals(2, events.size(), events::toString);
         assertTrue(events.get(0).matches(".* session-seed \\d+ steps \\d"), events::toString);
     }

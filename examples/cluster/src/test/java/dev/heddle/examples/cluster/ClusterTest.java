@@ -83,7 +83,8 @@ class ClusterTest {
     @Test
     @Tag("nightly")
     void findsThatNobodyTakesOverWithoutAResolver() {
-        ExplanationFile.check(finds("available violated", () -> job().config("pekko.cluster.downing-provider-class = \"\"")
+        ExplanationFile.check(finds("available violated", () -> job()
+                .config("pekko.cluster.downing-provider-class = \"\"")
                 .tolerates(CRASH).check(staysAvailable(Duration.ofSeconds(40)))));
     }
 

@@ -2,7 +2,7 @@ package dev.heddle.examples.orderservice;
 
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
-import dev.heddle.explanationfiles.SavedFinds;
+import dev.heddle.explanationfiles.SavedSchedules;
 import dev.heddle.junit.HeddleTest;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class OrderServiceTest {
     @AutoClose
-    private static final SavedFinds FINDS = new SavedFinds(OrderServiceTest.class);
+    private static final SavedSchedules SCHEDULES = new SavedSchedules(OrderServiceTest.class);
 
     @HeddleTest(executions = 1)
     Scenario billsEachOrderOnce(Setup setup) {
@@ -25,6 +25,6 @@ class OrderServiceTest {
     @CsvSource({"fire-and-forget, never published; pekko_projection_offset_store", "early-commit, never processed",
         "random-id, processed twice", "renamed-field, produces null"})
     void aMistakeHasItsExplanation(String bug, String facts) throws Exception {
-        FINDS.tells(bug, facts.split("; "));
+        SCHEDULES.tells(bug, facts.split("; "));
     }
 }

@@ -60,7 +60,8 @@ class ShoppingCartTest {
     @Tag("nightly")
     @Tag("long")
     void findsASnapshotThatChangesWhileItIsSaved() {
-        ExplanationFile.check(finds("state-survives-restart violated by cart", () -> classic(Mistake.SAVES_LIVE_STATE)));
+        ExplanationFile
+                .check(finds("state-survives-restart violated by cart", () -> classic(Mistake.SAVES_LIVE_STATE)));
     }
 
     private static AssertionError finds(String violation, ScenarioSupplier scenario) {

@@ -95,10 +95,10 @@ class BankTest {
         List<Schedule> finds = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
             SearchResult result = fuzz(LOST_UPDATE, seed, 100);
-            assertFalse(result.finds().isEmpty(), "not found with seed " + seed);
-            Outcome outcome = result.finds().get(0).outcome();
+            assertFalse(result.failures().isEmpty(), "not found with seed " + seed);
+            Outcome outcome = result.failures().get(0).outcome();
             assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString());
-            finds.add(result.finds().get(0).schedule());
+            finds.add(result.failures().get(0).schedule());
         }
         Schedule small = minimized(finds.get(0));
         assertTrue(small.events().size() <= 3, small.toString());
@@ -115,7 +115,7 @@ class BankTest {
     @Test
     @Tag("long")
     void findsNoViolationIfAccountChecksVersions() {
-        assertEquals(List.of(), fuzz(List.of(), 1, 300).finds());
+        assertEquals(List.of(), fuzz(List.of(), 1, 300).failures());
     }
 
     @Test

@@ -8,8 +8,8 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Clause;
-import dev.heddle.invariants.linearizability.Answers.Meaning;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
+import dev.heddle.invariants.linearizability.Replies.Meaning;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -39,13 +39,13 @@ public final class Linearizability<S> implements Invariant {
     private static final int DEFAULT_BOUND = 100_000;
 
     private final Model<S> model;
-    private final Answers answers;
+    private final Replies replies;
     private final int bound;
     private final boolean repeating;
 
-    private Linearizability(Model<S> model, Answers answers, int bound, boolean repeating) {
+    private Linearizability(Model<S> model, Replies replies, int bound, boolean repeating) {
         this.model = model;
-        this.answers = answers;
+        this.replies = replies;
         this.bound = bound;
         this.repeating = repeating;
     }
@@ -56,7 +56,7 @@ public final class Linearizability<S> implements Invariant {
     }
 
     /** Returns a copy that classifies replies as results, refusals or unknown outcomes. */
-    public Linearizability<S> withAnswers(Answers meanings) {
+    public Linearizability<S> withReplies(Replies meanings) {
         return new Linearizability<>(model, meanings, bound, repeating);
     }
 
@@ -65,7 +65,7 @@ public final class Linearizability<S> implements Invariant {
      * change the state, the run ends with an error.
      */
     public Linearizability<S> withReads(Predicate<String> reads) {
-        return new Linearizability<>(new Model<>(model.spec(), reads), answers, bound, repeating);
+        return new Linearizability<>(new Model<>(model.spec(), reads), replies, bound, repeating);
     }
 
     /**
@@ -74,7 +74,7 @@ public final class Linearizability<S> implements Invariant {
      * @param tries the maximum number of times that a search applies an operation to a state
      */
     public Linearizability<S> withBound(int tries) {
-        return new Linearizability<>(model, answers, tries, repeating);
+        return new Linearizability<>(model, replies, tries, repeating);
     }
 
     /**
@@ -82,7 +82,7 @@ public final class Linearizability<S> implements Invariant {
      * again or the network duplicated it, may take effect once more.
      */
     public Linearizability<S> withRepetitions() {
-        return new Linearizability<>(model, answers, bound, true);
+        return new Linearizability<>(model, replies, bound, true);
     }
 
     @Override
@@ -180,7 +180,7 @@ public final class Linearizability<S> implements Invariant {
         }
 
         private Verdict answered(Tracked operation, Reply answer, int now) {
-            Meaning meaning = operation.answered ? Meaning.UNKNOWN : answers.of(answer);
+            Meaning meaning = operation.answered ? Meaning.UNKNOWN : replies.of(answer);
             if (meaning == Meaning.RESULT) {
                 operation.answered = true;
                 judged = true;

@@ -17,8 +17,8 @@ record Model<S>(SequentialSpec<S> spec, Predicate<String> reads) {
     }
 
     /** Returns the state after an operation, or null if the reply is wrong in this state. */
-    S step(S state, String command, Reply answer) {
-        S after = spec.step(state, command, answer);
+    S step(S state, String command, Reply reply) {
+        S after = spec.step(state, command, reply);
         if (after != null && reads.test(command) && !after.equals(state)) {
             throw HookError.wrong("Linearizability.withReads", "takes '" + command
                     + "' for a read, but in the model it changes " + state + " to " + after);

@@ -10,17 +10,17 @@ import java.util.Objects;
  * @param command the text of the command
  * @param invokedAt the time when the command was first sent
  * @param answeredAt the time of the reply, or {@link #PENDING}
- * @param answer the reply, or null while the operation is pending
+ * @param reply the reply, or null while the operation is pending
  */
-record Operation(String client, String command, int invokedAt, int answeredAt, Reply answer) {
+record Operation(String client, String command, int invokedAt, int answeredAt, Reply reply) {
     /** The time of a missing reply. The operation may take effect at any time, or never. */
     static final int PENDING = Integer.MAX_VALUE;
 
     Operation {
         Objects.requireNonNull(command, "command");
-        if (answeredAt <= invokedAt || (answeredAt == PENDING) != (answer == null)) {
+        if (answeredAt <= invokedAt || (answeredAt == PENDING) != (reply == null)) {
             throw new IllegalArgumentException("an operation must be answered after its invocation: " + client + " "
-                    + command + " from " + invokedAt + " to " + answeredAt + " answered " + answer);
+                    + command + " from " + invokedAt + " to " + answeredAt + " answered " + reply);
         }
     }
 

@@ -97,7 +97,7 @@ final class Part<S> {
                 conflict.stream().flatMap(o -> Stream.of(o.invokedAt(), o.answeredAt())).sorted().toList();
         int others = history.answered().size() - conflict.size();
         String operations = conflict.stream()
-                .map(o -> o.client() + " " + o.command() + " -> " + o.answer().text()
+                .map(o -> o.client() + " " + o.command() + " -> " + o.reply().text()
                         + " [" + (times.indexOf(o.invokedAt()) + 1) + "-" + (times.indexOf(o.answeredAt()) + 1) + "]")
                 .collect(Collectors.joining(", "));
         return others == 0 ? Clause.value(operations) : Clause.of("%s; %s more answered", operations, others);

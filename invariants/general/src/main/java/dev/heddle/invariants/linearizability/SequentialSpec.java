@@ -14,10 +14,10 @@ public interface SequentialSpec<S> {
     /**
      * Performs an operation.
      *
-     * @param answer the reply to the client, or null if it is unknown and any reply is acceptable
+     * @param reply the reply to the client, or null if it is unknown and any reply is acceptable
      * @return the state afterwards, or null if the reply is wrong in this state
      */
-    S step(S state, String command, Reply answer);
+    S step(S state, String command, Reply reply);
 
     /**
      * Returns the part of the data that an operation concerns, such as the key in {@code put k v}. Operations on

@@ -11,9 +11,9 @@ import java.util.Map;
  */
 final class Steps<S> {
     /** A group of operations with equal commands and equal replies. */
-    record Kind(String command, Reply answer) {
+    record Kind(String command, Reply reply) {
         static Kind of(Operation operation) {
-            return new Kind(operation.command(), operation.answer());
+            return new Kind(operation.command(), operation.reply());
         }
     }
 
@@ -58,7 +58,7 @@ final class Steps<S> {
         if (known != null || state.next.containsKey(kind)) {
             return known;
         }
-        S value = model.step(state.value, kind.command, kind.answer);
+        S value = model.step(state.value, kind.command, kind.reply);
         State<S> after = value == null ? null : states.computeIfAbsent(value, State::new);
         state.next.put(kind, after);
         size++;

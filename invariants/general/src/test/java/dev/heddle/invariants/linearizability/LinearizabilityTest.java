@@ -14,7 +14,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.invariants.linearizability.Answers.Meaning;
+import dev.heddle.invariants.linearizability.Replies.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how the linearizability monitor treats commands, responses, refusals and retries. */
 class LinearizabilityTest {
-    private final Linearizability<String> invariant = Linearizability.of(new Register()).withAnswers(
+    private final Linearizability<String> invariant = Linearizability.of(new Register()).withReplies(
             answer -> switch (answer.text()) {
                 case "refused" -> Meaning.REFUSAL;
                 case "timeout" -> Meaning.UNKNOWN;
@@ -249,13 +249,13 @@ class LinearizabilityTest {
             if (!operation.isPending()) {
                 acts.put(operation.answeredAt(), () -> {
                     soFar.set(soFar.indexOf(operation.relaxed()), operation);
-                    events.add(new ClientEvent.Answered(number[0], "c", 1, operation.answer()));
+                    events.add(new ClientEvent.Answered(number[0], "c", 1, operation.reply()));
                 });
             }
             refused.stream().filter(r -> r.client().equals(operation.client()))
                     .forEach(r -> acts.put(r.answeredAt(), () -> {
                         soFar.remove(operation);
-                        events.add(new ClientEvent.Answered(number[0], "c", 1, r.answer()));
+                        events.add(new ClientEvent.Answered(number[0], "c", 1, r.reply()));
                     }));
         }
         for (Runnable act : acts.values()) {

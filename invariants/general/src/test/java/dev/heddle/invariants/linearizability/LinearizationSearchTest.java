@@ -168,7 +168,7 @@ class LinearizationSearchTest {
         }
         for (Operation next : left) {
             boolean first = left.stream().noneMatch(o -> o.answeredAt() < next.invokedAt());
-            String after = new Register().step(state, next.command(), next.answer());
+            String after = new Register().step(state, next.command(), next.reply());
             List<Operation> rest = new ArrayList<>(left);
             rest.remove(next);
             if (first && after != null && explained(rest, after, tried)) {
@@ -185,7 +185,7 @@ class LinearizationSearchTest {
             Operation next = placed.operation();
             assertTrue(left.remove(next), () -> next + " is twice in the order of " + history);
             assertTrue(left.stream().noneMatch(o -> o.answeredAt() < next.invokedAt()), history::toString);
-            state = new Register().step(state, next.command(), next.answer());
+            state = new Register().step(state, next.command(), next.reply());
             assertTrue(state != null, () -> next + " is not answered so in the order of " + history);
         }
         assertTrue(left.stream().allMatch(Operation::isPending), history::toString);

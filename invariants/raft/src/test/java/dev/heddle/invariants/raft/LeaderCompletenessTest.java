@@ -20,7 +20,8 @@ class LeaderCompletenessTest {
 
     @Test
     void uncommittedEntriesMayBeMissing() {
-        history.step(1, leader(1, log(1, 1)).withCommitIndex(1)).step(2, leader(2, log(1))).step(2, leader(2, log(1, 2)));
+        history.step(1, leader(1, log(1, 1)).withCommitIndex(1)).step(2, leader(2, log(1))).step(2,
+                leader(2, log(1, 2)));
     }
 
     @Test

@@ -181,12 +181,12 @@ public final class Kafka implements Service<Map<String, List<String>>> {
             }
 
             @Override
-            public void execute(Object command, Consumer<Object> answer) {
+            public void execute(Object command, Consumer<Object> reply) {
                 Object full = command instanceof Produce plain ? new Produce.WithHeaders(plain, Map.of()) : command;
                 if (!(full instanceof Produce.WithHeaders produce)) {
                     throw HookError.wrong("the command " + command, "is sent to Kafka, which takes only Produce");
                 }
-                brokers.produce(index, produce, answer);
+                brokers.produce(index, produce, reply);
             }
         };
         return server;

@@ -35,7 +35,7 @@ public interface KafkaBrokers {
     boolean isReady(int broker);
 
     /** Produces a record from a broker's process, and passes the stored record or an exception to the callback. */
-    void produce(int broker, Produce.WithHeaders command, Consumer<Object> answer);
+    void produce(int broker, Produce.WithHeaders command, Consumer<Object> reply);
 
     /** Returns the names of the application's topics. */
     SortedSet<String> topics();

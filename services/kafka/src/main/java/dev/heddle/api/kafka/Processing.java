@@ -44,8 +44,8 @@ public final class Processing {
     /**
      * Returns {@code TOPIC-all-processed}: after all faults have ended, each acknowledged record has been processed.
      *
-     * @param within the simulated time that the consumers need to catch up. A group notices a crash only after its {@code
-     *     session.timeout.ms}, 45 seconds by default, so allow two minutes or more.
+     * @param within the simulated time that the consumers need to catch up. A group notices a crash only after its
+     *     {@code session.timeout.ms}, 45 seconds by default, so allow two minutes or more.
      */
     public Property atLeastOnce(Duration within) {
         return RecordCheck.eventually(topic + "-all-processed", within, states -> !kafka.acknowledged(topic).isEmpty(),

@@ -1,6 +1,6 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.harness.schedule.Likeness;
+import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.schedule.ScheduleFile;
@@ -16,7 +16,7 @@ record DivergenceReport(ScheduleFile file, Divergence divergence) {
 
     /** Returns a line with the event's number, file and line. */
     String headline() {
-        return "diverged at event " + divergence.event() + " (" + file.place(divergence.event()) + ")";
+        return "diverged at event " + divergence.event() + " (" + file.location(divergence.event()) + ")";
     }
 
     List<String> lines() {
@@ -55,7 +55,7 @@ record DivergenceReport(ScheduleFile file, Divergence divergence) {
         if (divergence.expected().length() > MAX_COMPARED) {
             return Optional.empty();
         }
-        return Likeness.nearest(divergence.expected(),
+        return Similarity.nearest(divergence.expected(),
                 divergence.pending().stream().filter(line -> line.length() <= MAX_COMPARED).toList());
     }
 }

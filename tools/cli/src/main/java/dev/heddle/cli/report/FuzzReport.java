@@ -1,6 +1,6 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.harness.fuzz.Extent;
+import dev.heddle.harness.fuzz.SearchStatistics;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
@@ -41,29 +41,29 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("found", primary == null ? null : found(primary, new Json()))
                 .put("minimized", primary == null ? null : minimized(primary))
                 .put("violations", result.options().keepGoing() ? violations() : List.of())
-                .put("causes", tally().extent().causes())
-                .put("refused", tally().extent().texts(Remark.Topic.REFUSED))
+                .put("causes", tally().statistics().causes())
+                .put("refused", tally().statistics().texts(Remark.Topic.REFUSED))
                 .put("notCovered", result.notCovered())
                 .put("races", result.caveats().races())
-                .put("leaks", tally().extent().leaks().lines())
-                .put("undecided", tally().extent().undecided())
+                .put("leaks", tally().statistics().leaks().lines())
+                .put("undecided", tally().statistics().undecided())
                 .put("unchecked", result.evidence().gaps())
                 .put("faultsWithoutEffect", result.idleFaults())
                 .put("report", result.report());
     }
 
     private Json simulatedTime() {
-        Extent extent = tally().extent();
+        SearchStatistics statistics = tally().statistics();
         return new Json()
-                .put("totalSeconds", extent.totalMillis() / 1e3)
-                .put("meanSeconds", extent.meanMillis() / 1e3)
-                .put("shortestSeconds", extent.shortestMillis() / 1e3)
-                .put("longestSeconds", extent.longestMillis() / 1e3);
+                .put("totalSeconds", statistics.totalMillis() / 1e3)
+                .put("meanSeconds", statistics.meanMillis() / 1e3)
+                .put("shortestSeconds", statistics.shortestMillis() / 1e3)
+                .put("longestSeconds", statistics.longestMillis() / 1e3);
     }
 
     private Json endedBy() {
         Json counts = new Json();
-        tally().extent().ends().forEach((end, count) -> counts.put(end.id(), count));
+        tally().statistics().ends().forEach((end, count) -> counts.put(end.id(), count));
         return counts;
     }
 
@@ -81,7 +81,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return switch (exit()) {
             case ExitCode.INTERRUPTED -> "interrupted";
             case ExitCode.USAGE -> errors().get(0);
-            case ExitCode.REJECTED -> result.primary().orElseThrow().rejection();
+            case ExitCode.UNSUPPORTED -> result.primary().orElseThrow().rejection();
             case ExitCode.DIVERGED -> "a strict replay in a fresh JVM did not show the violation";
             default -> null;
         };
@@ -96,17 +96,17 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
      * Returns the search duration in seconds. The search continues after the first failure with {@code --keep-going}.
      */
     private double searchSeconds() {
-        return result.options().keepGoing() && !result.finds().isEmpty() ? tally().nanos() / 1e9 : seconds();
+        return result.options().keepGoing() && !result.failures().isEmpty() ? tally().nanos() / 1e9 : seconds();
     }
 
     private long deliveriesPerSecond() {
         return searchSeconds() > 0 ? (long) (tally().deliveries() / searchSeconds()) : 0;
     }
 
-    private static Json rejected(ScenarioFailure find) {
-        return find.uncontrolled() != null
-                ? JsonParts.rejected(find.uncontrolled())
-                : JsonParts.rejected(find.verification());
+    private static Json rejected(ScenarioFailure failing) {
+        return failing.uncontrolled() != null
+                ? JsonParts.rejected(failing.uncontrolled())
+                : JsonParts.rejected(failing.verification());
     }
 
     /** Returns the summary that is printed after the failures. */
@@ -115,7 +115,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         if (interrupted) {
             lines.add("interrupted; what was found so far is saved");
         }
-        if (result.finds().isEmpty()) {
+        if (result.failures().isEmpty()) {
             lines.add((exit() == ExitCode.OK ? result.conclusion() : "nothing was found") + ": " + effort());
             if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
                 lines.add("short search: some bugs appear only once in "
@@ -125,8 +125,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.add(effort());
         }
         lines.addAll(result.reach());
-        result.finds().stream().filter(find -> find.minimized() != null)
-                .forEach(find -> lines.addAll(minimizedLines(find)));
+        result.failures().stream().filter(failing -> failing.minimized() != null)
+                .forEach(failing -> lines.addAll(minimizedLines(failing)));
         lines.addAll(causes());
         if (result.report() != null) {
             lines.add("see it in " + text(result.report()));
@@ -136,22 +136,22 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
 
     /** Returns the lines that are printed with {@code --quiet}. */
     public List<String> essentials() {
-        if (result.finds().isEmpty()) {
+        if (result.failures().isEmpty()) {
             return lines();
         }
-        return result.finds().stream()
-                .filter(find -> find.error() == null)
-                .map(find -> find.rejection() != null
-                        ? "rejected: " + find.rejection()
-                        : find.violation().headline())
+        return result.failures().stream()
+                .filter(failing -> failing.error() == null)
+                .map(failing -> failing.rejection() != null
+                        ? "rejected: " + failing.rejection()
+                        : failing.violation().headline())
                 .toList();
     }
 
     /** Returns a table of all failure signatures, if the search continued after a failure. */
     private List<String> causes() {
-        SortedMap<String, Long> counts = tally().extent().causes();
-        if (!result.options().keepGoing() && !result.finds().isEmpty()) {
-            return result.finds().stream().map(find -> find.find().cause())
+        SortedMap<String, Long> counts = tally().statistics().causes();
+        if (!result.options().keepGoing() && !result.failures().isEmpty()) {
+            return result.failures().stream().map(failing -> failing.find().cause())
                     .filter(cause -> !cause.isEmpty() && !result.plan().listed().isEmpty())
                     .map(cause -> "its signature is not among the accepted ones: " + cause).toList();
         }
@@ -173,55 +173,56 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
      * Returns a note that a failure signature is accepted or has a saved failure. Otherwise returns an empty string.
      */
     private String fate(String cause) {
-        return result.plan().accepts(cause) ? "  (accepted)" : result.finds().stream()
-                .filter(find -> find.find().cause().equals(cause) && find.shortest() != null)
-                .map(find -> "  (" + find.shortest().getFileName() + ")").findFirst().orElse("");
+        return result.plan().accepts(cause) ? "  (accepted)" : result.failures().stream()
+                .filter(failing -> failing.find().cause().equals(cause) && failing.shortest() != null)
+                .map(failing -> "  (" + failing.shortest().getFileName() + ")").findFirst().orElse("");
     }
 
     /** Returns the errors in the scenario or the settings. An interrupted search may not have checked anything yet. */
     public List<String> errors() {
-        return interrupted && result.finds().isEmpty()
+        return interrupted && result.failures().isEmpty()
                 ? List.of()
                 : result.mistakes().stream().map(UsageException::getMessage).toList();
     }
 
     /** Describes a failure before minimization. */
-    public static List<String> lines(ScenarioFailure find) {
+    public static List<String> lines(ScenarioFailure failing) {
         List<String> lines = new ArrayList<>();
-        if (find.uncontrolled() != null) {
-            lines.add("rejected: " + find.uncontrolled().what());
-            lines.addAll(find.uncontrolled().details());
-            lines.add(place(find));
+        if (failing.uncontrolled() != null) {
+            lines.add("rejected: " + failing.uncontrolled().what());
+            lines.addAll(failing.uncontrolled().details());
+            lines.add(location(failing));
             return lines;
         }
-        lines.add(find.violation().headline());
-        lines.add(place(find));
-        find.violation().advice().lines().forEach(advice -> lines.add("  " + advice));
-        switch (find.verification().status()) {
+        lines.add(failing.violation().headline());
+        lines.add(location(failing));
+        failing.violation().advice().lines().forEach(advice -> lines.add("  " + advice));
+        switch (failing.verification().status()) {
             case DIVERGED -> lines.add("  DOES NOT REPEAT: a strict replay in a fresh JVM diverged, so the target"
                     + " is not deterministic:");
-            case REJECTED -> lines.add("  DOES NOT REPEAT: in a strict replay in a fresh JVM the target did something"
-                    + " that cannot be controlled:");
+            case UNSUPPORTED ->
+                lines.add("  DOES NOT REPEAT: in a strict replay in a fresh JVM the target did something"
+                        + " that cannot be controlled:");
             default -> {}
         }
-        find.verification().output().lines().forEach(line -> lines.add("    " + line));
+        failing.verification().output().lines().forEach(line -> lines.add("    " + line));
         return lines;
     }
 
     /** Describes a minimized failure. Names its file unless it is the primary failure. */
-    private List<String> minimizedLines(ScenarioFailure find) {
-        List<String> lines = new ArrayList<>(new MinimizeReport(find.minimized()).lines());
-        if (find != result.primary().orElse(null)) {
-            lines.set(0, find.schedule().getFileName() + " " + lines.get(0));
+    private List<String> minimizedLines(ScenarioFailure failing) {
+        List<String> lines = new ArrayList<>(new MinimizeReport(failing.minimized()).lines());
+        if (failing != result.primary().orElse(null)) {
+            lines.set(0, failing.schedule().getFileName() + " " + lines.get(0));
         }
         return lines;
     }
 
-    private static String place(ScenarioFailure find) {
-        boolean confirmed = Boolean.TRUE.equals(find.verification().confirmed());
+    private static String location(ScenarioFailure failing) {
+        boolean confirmed = Boolean.TRUE.equals(failing.verification().confirmed());
         return String.format(Locale.ROOT, "  execution %,d, %s%s%s",
-                find.find().execution(), find.find().schedule().length(),
-                find.schedule() == null ? "" : ", saved in " + text(find.schedule().getParent()),
+                failing.find().execution(), failing.find().schedule().length(),
+                failing.schedule() == null ? "" : ", saved in " + text(failing.schedule().getParent()),
                 confirmed ? ", repeats in a fresh JVM" : "");
     }
 
@@ -235,25 +236,26 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     private List<Json> violations() {
-        return result.finds().stream()
-                .filter(find -> find.violation() != null)
-                .map(find -> found(find, JsonParts.violation(find.violation())).put("minimized", minimized(find))
-                        .put("explanation", find.explanation().lines()))
+        return result.failures().stream()
+                .filter(failing -> failing.violation() != null)
+                .map(failing -> found(failing, JsonParts.violation(failing.violation()))
+                        .put("minimized", minimized(failing))
+                        .put("explanation", failing.explanation().lines()))
                 .toList();
     }
 
-    private static Json minimized(ScenarioFailure find) {
-        return find.minimized() == null ? null : new MinimizeReport(find.minimized()).json();
+    private static Json minimized(ScenarioFailure failing) {
+        return failing.minimized() == null ? null : new MinimizeReport(failing.minimized()).json();
     }
 
-    private static Json found(ScenarioFailure find, Json object) {
+    private static Json found(ScenarioFailure failing, Json object) {
         return object
-                .put("execution", find.find().execution())
-                .put("deliveries", find.find().schedule().deliveries())
-                .put("externals", find.find().schedule().externals())
-                .put("length", find.find().schedule().length())
-                .put("schedule", find.schedule())
-                .put("verified", find.verification().confirmed());
+                .put("execution", failing.find().execution())
+                .put("deliveries", failing.find().schedule().deliveries())
+                .put("externals", failing.find().schedule().externals())
+                .put("length", failing.find().schedule().length())
+                .put("schedule", failing.schedule())
+                .put("verified", failing.verification().confirmed());
     }
 
     /** Returns a path with forward slashes. */

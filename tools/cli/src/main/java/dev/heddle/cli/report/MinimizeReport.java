@@ -4,15 +4,15 @@ import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.minimize.MinimizedFind;
-import dev.heddle.runner.minimize.MinimizedFind.Other;
+import dev.heddle.runner.minimize.MinimizedFailure;
+import dev.heddle.runner.minimize.MinimizedFailure.Other;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
 /** The minimization result as JSON and as text. */
-public record MinimizeReport(MinimizedFind result) {
+public record MinimizeReport(MinimizedFailure result) {
     /** Returns the error message, or null. */
     public String message() {
         if (result.refusal() != null) {
@@ -21,8 +21,9 @@ public record MinimizeReport(MinimizedFind result) {
         return switch (result.verification().status()) {
             case NONE, CONFIRMED -> null;
             case DIVERGED -> "a strict replay of the minimized schedule in a fresh JVM did not show the violation";
-            case REJECTED -> "in a strict replay of the minimized schedule in a fresh JVM the target did something that"
-                    + " cannot be controlled";
+            case UNSUPPORTED ->
+                "in a strict replay of the minimized schedule in a fresh JVM the target did something that"
+                        + " cannot be controlled";
         };
     }
 

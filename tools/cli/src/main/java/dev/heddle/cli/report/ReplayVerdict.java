@@ -30,8 +30,8 @@ public record ReplayVerdict(
     /** Compares a replay with the recorded violation. */
     public static ReplayVerdict of(ScheduleFile source, Replay.Result result) {
         Outcome outcome = result.outcome();
-        if (outcome instanceof Outcome.Rejected rejected) {
-            return of(source, result, ExitCode.REJECTED, rejected.uncontrolled().what());
+        if (outcome instanceof Outcome.Unsupported rejected) {
+            return of(source, result, ExitCode.UNSUPPORTED, rejected.uncontrolled().what());
         } else if (outcome instanceof Outcome.Diverged diverged) {
             return of(source, result, ExitCode.DIVERGED,
                     new DivergenceReport(source, diverged.divergence()).headline());
@@ -56,7 +56,7 @@ public record ReplayVerdict(
         if (expected.isEmpty()) {
             return of(source, result, ExitCode.VIOLATION, "violated " + what);
         }
-        return met.sameShape(expected)
+        return met.sameSignature(expected)
                 ? of(source, result, ExitCode.VIOLATION, "violated as recorded, " + what)
                 : of(source, result, ExitCode.NOT_REPRODUCED,
                         "a violation other than the recorded one (" + expected + ") occurred, " + what);
@@ -69,8 +69,8 @@ public record ReplayVerdict(
 
     /** Returns the result for a target that showed uncontrolled behavior before the replay started. */
     public static ReplayVerdict rejected(String file, UncontrolledBehavior uncontrolled) {
-        return new ReplayVerdict(file, null, Replay.Result.rejected(new Outcome.Rejected(uncontrolled), 0),
-                ExitCode.REJECTED, uncontrolled.what(), Explanation.NONE);
+        return new ReplayVerdict(file, null, Replay.Result.rejected(new Outcome.Unsupported(uncontrolled), 0),
+                ExitCode.UNSUPPORTED, uncontrolled.what(), Explanation.NONE);
     }
 
     /** Returns the result for a schedule that could not be replayed. */
@@ -102,7 +102,7 @@ public record ReplayVerdict(
                         ? new DivergenceReport(source, d.divergence()).json()
                         : null)
                 .put("rejected",
-                        outcome instanceof Outcome.Rejected r ? JsonParts.rejected(r.uncontrolled()) : null)
+                        outcome instanceof Outcome.Unsupported r ? JsonParts.rejected(r.uncontrolled()) : null)
                 .put("deliveries", result == null ? null : result.deliveries())
                 .put("skipped", result == null ? null : result.skipped())
                 .put("skippedEvents", result == null
@@ -136,7 +136,7 @@ public record ReplayVerdict(
             lines.add("    undo the edit, replace the event with a pending one, or skip impossible events with"
                     + " --lenient");
             lines.addAll(suspects("other possible causes"));
-        } else if (result.outcome() instanceof Outcome.Rejected r) {
+        } else if (result.outcome() instanceof Outcome.Unsupported r) {
             lines.addAll(r.uncontrolled().details());
         } else if (exit == ExitCode.DIVERGED) {
             if (result.differing() == 0) {
@@ -147,7 +147,7 @@ public record ReplayVerdict(
         lines.addAll(skippedLines());
         explanation.lines().stream().skip(1).forEach(lines::add);
         if (result.outcome() instanceof Outcome.Violated) {
-            lines.addAll(result.caveats().ofFind());
+            lines.addAll(result.caveats().ofFailure());
         }
         return lines;
     }
@@ -156,7 +156,7 @@ public record ReplayVerdict(
         List<Integer> skipped = result.skippedEvents();
         List<String> lines = new ArrayList<>();
         for (int event : skipped.subList(0, Math.min(MAX_SKIPPED_SHOWN, skipped.size()))) {
-            lines.add("  skipped " + source.place(event) + ": " + Shortened.line(source.text(event)));
+            lines.add("  skipped " + source.location(event) + ": " + Shortened.line(source.text(event)));
         }
         if (skipped.size() > MAX_SKIPPED_SHOWN) {
             lines.add("  \u2026 " + (skipped.size() - MAX_SKIPPED_SHOWN) + " more; --json lists them all");

@@ -65,8 +65,8 @@ public final class Catalog {
      * Finds a target.
      *
      * @param name a bundled name, or the name of a scenario class on the classpath
-     * @param classPath the user's jars and directories; must be empty for a bundled target except {@code cluster}, which
-     *     runs with the Akka or Pekko that it finds there
+     * @param classPath the user's jars and directories; must be empty for a bundled target except {@code cluster},
+     *     which runs with the Akka or Pekko that it finds there
      */
     public TargetSource open(String name, List<Path> classPath) {
         if (name.equals(CLUSTER) && classPath.isEmpty()) {

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Revises verdicts by running their tests without Heddle. */
-final class PlainResults {
+final class NormalResults {
     /** The real time that a test may take if its result counts. It may have to download and start a container. */
     private static final Duration LIMIT_IF_COUNTED = Duration.ofMinutes(10);
 
@@ -28,12 +28,12 @@ final class PlainResults {
 
     private final Runs runs;
 
-    /** The runs without Heddle; see {@link PlainRun#run}. */
+    /** The runs without Heddle; see {@link NormalRun#run}. */
     interface Runs {
-        Map<String, PlainRun.Result> run(TestSelection selection, String reason, Duration limit);
+        Map<String, NormalRun.Result> run(TestSelection selection, String reason, Duration limit);
     }
 
-    PlainResults(Runs runs) {
+    NormalResults(Runs runs) {
         this.runs = runs;
     }
 
@@ -49,7 +49,7 @@ final class PlainResults {
         }
         return revised(run.verdicts(), verdict -> run.comparable().contains(verdict.test()),
                 selection -> runs.run(selection, COMPARISON, limit), (verdict, results) -> {
-                    PlainRun.Result plain = worst(results, verdict.test());
+                    NormalRun.Result plain = worst(results, verdict.test());
                     if (plain == null || plain.status() == Status.SKIPPED) {
                         return notingWhy(verdict, "It could not be compared with the plain runtime.", results);
                     } else if (plain.timedOut()) {
@@ -61,7 +61,7 @@ final class PlainResults {
                         return noting(verdict,
                                 "It passes without Heddle, so the difference is probably Heddle's own.");
                     }
-                    return results.containsKey(PlainRun.BUSY) && isBusyAlone(verdict, run, limit)
+                    return results.containsKey(NormalRun.BUSY) && isBusyAlone(verdict, run, limit)
                             ? noting(verdict, "It passes without Heddle, but a thread goes on computing there.")
                             : rejected(verdict, run);
                 });
@@ -70,17 +70,17 @@ final class PlainResults {
     /** Returns true if the thread that kept a plain run busy belongs to this test, and not to another one. */
     private boolean isBusyAlone(TestVerdict verdict, ClassVerdicts.Result run, Duration limit) {
         TestSelection alone = new TestSelection(verdict.className(), List.of(verdict.test()));
-        return run.comparable().size() == 1 || runs.run(alone, COMPARISON, limit).containsKey(PlainRun.BUSY);
+        return run.comparable().size() == 1 || runs.run(alone, COMPARISON, limit).containsKey(NormalRun.BUSY);
     }
 
     /** Compares a fixture that has exceeded a limit. It cannot run alone, so it runs with the first test. */
     private List<TestVerdict> comparedFixture(ClassVerdicts.Result run, Duration limit) {
         List<TestVerdict> verdicts = run.verdicts();
         boolean ends = verdicts.get(0).outcome() == Kind.FAILED && verdicts.stream()
-                .filter(verdict -> !isFixture(verdict) && !isRejected(verdict)).limit(1)
+                .filter(verdict -> !isFixture(verdict) && !isUnsupported(verdict)).limit(1)
                 .map(first -> runs.run(new TestSelection(first.className(), List.of(first.test())), COMPARISON, limit))
                 .anyMatch(results -> !results.isEmpty() && !results.containsKey(TestProgress.FIXTURE)
-                        && !results.containsKey(PlainRun.NOT_RUN));
+                        && !results.containsKey(NormalRun.NOT_RUN));
         return verdicts.stream()
                 .map(verdict -> ends && (verdict.reason().followsFixture() || isFixture(verdict))
                         ? rejected(verdict, run)
@@ -94,7 +94,7 @@ final class PlainResults {
      */
     private static TestVerdict rejected(TestVerdict verdict, ClassVerdicts.Result run) {
         Stream<String> limit = Stream.ofNullable(run.overLimit().get(verdict.test()));
-        return verdict.with(Kind.REJECTED, new Reason("exceeds a limit of Heddle, but passes without Heddle",
+        return verdict.with(Kind.UNSUPPORTED, new Reason("exceeds a limit of Heddle, but passes without Heddle",
                 Stream.concat(limit, verdict.details().stream().skip(1)).toList()));
     }
 
@@ -103,8 +103,9 @@ final class PlainResults {
     }
 
     /** Adds a line to the details, followed by the reason if the plain run has not taken place. */
-    private static TestVerdict notingWhy(TestVerdict verdict, String line, Map<String, PlainRun.Result> results) {
-        List<String> why = results.containsKey(PlainRun.NOT_RUN) ? results.get(PlainRun.NOT_RUN).failure() : List.of();
+    private static TestVerdict notingWhy(TestVerdict verdict, String line, Map<String, NormalRun.Result> results) {
+        List<String> why =
+                results.containsKey(NormalRun.NOT_RUN) ? results.get(NormalRun.NOT_RUN).failure() : List.of();
         return verdict.with(verdict.outcome(),
                 verdict.reason().adding(Stream.concat(Stream.of(line), why.stream()).toList()));
     }
@@ -120,14 +121,14 @@ final class PlainResults {
         boolean hasTests = verdicts.stream().anyMatch(verdict -> isAccepted(verdict) && !isFixture(verdict));
         List<TestVerdict> tests =
                 verdicts.stream().filter(verdict -> !(hasTests && isAccepted(verdict) && isFixture(verdict))).toList();
-        return revised(tests, PlainResults::isAccepted,
+        return revised(tests, NormalResults::isAccepted,
                 rejected -> runs.run(hasTests ? rejected : selected, "because Heddle has rejected it; that result"
                         + " counts", LIMIT_IF_COUNTED),
-                PlainResults::counted);
+                NormalResults::counted);
     }
 
-    private static boolean isRejected(TestVerdict verdict) {
-        return verdict.outcome() == Kind.REJECTED;
+    private static boolean isUnsupported(TestVerdict verdict) {
+        return verdict.outcome() == Kind.UNSUPPORTED;
     }
 
     private static boolean isAccepted(TestVerdict verdict) {
@@ -138,9 +139,9 @@ final class PlainResults {
         return verdict.test().equals(TestProgress.FIXTURE);
     }
 
-    private static TestVerdict counted(TestVerdict rejected, Map<String, PlainRun.Result> results) {
-        PlainRun.Result plain = worst(results, rejected.test());
-        if (plain == null && results.containsKey(PlainRun.NOT_RUN)) {
+    private static TestVerdict counted(TestVerdict rejected, Map<String, NormalRun.Result> results) {
+        NormalRun.Result plain = worst(results, rejected.test());
+        if (plain == null && results.containsKey(NormalRun.NOT_RUN)) {
             return notingWhy(rejected, "It could not be run without Heddle.", results);
         }
         Kind outcome = plain == null || plain.status() == Status.FAILED ? Kind.FAILED
@@ -153,13 +154,13 @@ final class PlainResults {
 
     /** @param revision gets a selected verdict, and the results of the run */
     private static List<TestVerdict> revised(List<TestVerdict> verdicts, Predicate<TestVerdict> selected,
-            Function<TestSelection, Map<String, PlainRun.Result>> run,
-            BiFunction<TestVerdict, Map<String, PlainRun.Result>, TestVerdict> revision) {
+            Function<TestSelection, Map<String, NormalRun.Result>> run,
+            BiFunction<TestVerdict, Map<String, NormalRun.Result>, TestVerdict> revision) {
         List<String> tests = verdicts.stream().filter(selected).map(TestVerdict::test).toList();
         if (tests.isEmpty()) {
             return verdicts;
         }
-        Map<String, PlainRun.Result> results = run.apply(new TestSelection(verdicts.get(0).className(), tests));
+        Map<String, NormalRun.Result> results = run.apply(new TestSelection(verdicts.get(0).className(), tests));
         return verdicts.stream().map(verdict -> selected.test(verdict) ? revision.apply(verdict, results) : verdict)
                 .toList();
     }
@@ -168,10 +169,10 @@ final class PlainResults {
      * Returns the worst result among the fixture and all invocations of a test's method, or null. Heddle may know only
      * the first invocations of a method that it has rejected.
      */
-    private static PlainRun.Result worst(Map<String, PlainRun.Result> results, String test) {
-        return results.keySet().stream().filter(name -> !name.equals(PlainRun.NOT_RUN))
+    private static NormalRun.Result worst(Map<String, NormalRun.Result> results, String test) {
+        return results.keySet().stream().filter(name -> !name.equals(NormalRun.NOT_RUN))
                 .filter(name -> name.equals(TestProgress.FIXTURE) || test.equals(TestProgress.FIXTURE)
                         || TestSelection.method(name).equals(TestSelection.method(test)))
-                .map(results::get).max(Comparator.comparing(PlainRun.Result::status)).orElse(null);
+                .map(results::get).max(Comparator.comparing(NormalRun.Result::status)).orElse(null);
     }
 }

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** Spelling suggestions: finds the known name that is closest to a misspelt one. */
-public final class Likeness {
-    private Likeness() {}
+public final class Similarity {
+    private Similarity() {}
 
     /** Returns the most similar name, or empty if more than about a third of it differs. */
     public static Optional<String> nearest(String given, Collection<String> known) {

@@ -13,21 +13,21 @@ import java.util.function.Supplier;
  * An application reply, as seen by properties. Properties receive the original object. A copy is needed only if the
  * application changes the object later, or has another version of its class.
  */
-public abstract sealed class KeptAnswer {
+public abstract sealed class KeptReply {
     final Object original;
 
-    private KeptAnswer(Object original) {
+    private KeptReply(Object original) {
         this.original = original;
     }
 
     /** Retains a reply that a client has just received. */
-    static KeptAnswer of(Object answer, CommandText copies) {
-        return SimulatedJvm.withoutEffect(() -> new Own(answer, copies));
+    static KeptReply of(Object reply, CommandText copies) {
+        return SimulatedJvm.withoutEffect(() -> new Own(reply, copies));
     }
 
     /** Retains a reply that could not be copied to the scenario's class of the same name. */
-    static KeptAnswer ofOtherVersion(Object answer) {
-        return new OfOtherVersion(answer);
+    static KeptReply ofOtherVersion(Object reply) {
+        return new OfOtherVersion(reply);
     }
 
     /**
@@ -39,7 +39,7 @@ public abstract sealed class KeptAnswer {
         if (reply.value() instanceof SessionEnd end) {
             return end.thrown() != null ? end.thrown() : in(end.result());
         }
-        KeptAnswer kept = (KeptAnswer) reply.value();
+        KeptReply kept = (KeptReply) reply.value();
         // An error with an exception cannot be copied. A property treats the original as a reply of an unknown class.
         return reply.error() && kept instanceof OfOtherVersion ? kept.original : kept.as(Object.class);
     }
@@ -68,21 +68,21 @@ public abstract sealed class KeptAnswer {
                 + ", which " + problem + " and cannot be copied; " + remedy);
     }
 
-    private static final class Own extends KeptAnswer {
+    private static final class Own extends KeptReply {
         /** The reply's contents when it was sent; the reply itself if it is immutable. */
         private final Object snapshot;
         private final Supplier<Object> copier;
         private Object copy;
 
-        Own(Object answer, CommandText copies) {
-            super(answer);
-            snapshot = ObjectText.capture(answer);
-            copier = snapshot == answer ? null : copier(answer, copies);
+        Own(Object reply, CommandText copies) {
+            super(reply);
+            snapshot = ObjectText.capture(reply);
+            copier = snapshot == reply ? null : copier(reply, copies);
         }
 
-        private static Supplier<Object> copier(Object answer, CommandText copies) {
+        private static Supplier<Object> copier(Object reply, CommandText copies) {
             try {
-                String text = copies.write(answer);
+                String text = copies.write(reply);
                 return () -> copies.read(text, address -> null);
             } catch (RuntimeException e) {
                 return () -> {
@@ -123,9 +123,9 @@ public abstract sealed class KeptAnswer {
         }
     }
 
-    private static final class OfOtherVersion extends KeptAnswer {
-        OfOtherVersion(Object answer) {
-            super(answer);
+    private static final class OfOtherVersion extends KeptReply {
+        OfOtherVersion(Object reply) {
+            super(reply);
         }
 
         @Override

@@ -4,7 +4,7 @@ import dev.heddle.harness.invariant.Reply;
 
 /** A classifier for the replies that clients receive. */
 @FunctionalInterface
-public interface Answers {
+public interface Replies {
     /** The effect of an operation, according to its reply. */
     enum Meaning {
         /** The operation took effect, and the reply is its result. */
@@ -15,5 +15,5 @@ public interface Answers {
         UNKNOWN
     }
 
-    Meaning of(Reply answer);
+    Meaning of(Reply reply);
 }

@@ -5,21 +5,21 @@ import dev.heddle.system.reflection.Internals;
 import scala.util.Try;
 
 /** The replies that only indicate a system failure. */
-final class ErrorAnswers {
+final class ErrorReplies {
     private static final String STATUS_REPLY = "akka.pattern.StatusReply";
 
-    private ErrorAnswers() {}
+    private ErrorReplies() {}
 
     /**
      * Returns true for a failure with an exception. A {@code StatusReply} error that contains only a string is an
      * application-level rejection, such as "sold out".
      */
-    static boolean isError(Object answer) {
-        if (answer instanceof Status.Failure || answer instanceof Throwable || answer instanceof scala.util.Failure) {
+    static boolean isError(Object reply) {
+        if (reply instanceof Status.Failure || reply instanceof Throwable || reply instanceof scala.util.Failure) {
             return true;
-        } else if (answer.getClass().getName().equals(STATUS_REPLY)) {
+        } else if (reply.getClass().getName().equals(STATUS_REPLY)) {
             // Compare by name, because early versions of Akka 2.6 do not have these classes.
-            Try<?> status = Internals.read(answer, Try.class);
+            Try<?> status = Internals.read(reply, Try.class);
             return status.isFailure() && !status.failed().get().getClass().getName().startsWith(STATUS_REPLY);
         }
         return false;

@@ -28,19 +28,19 @@ import java.util.stream.Collectors;
  * @param remarks the number of executions with each remark
  * @param causes the number of executions that ended in a failure, by its cause
  */
-public record Extent(
+public record SearchStatistics(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
         SortedMap<Remark, Long> remarks, Leaks leaks, SortedMap<String, Long> causes) {
     /** The extent of no executions. */
-    public static final Extent NONE =
-            new Extent(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), Leaks.NONE, new TreeMap<>());
+    public static final SearchStatistics NONE =
+            new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), Leaks.NONE, new TreeMap<>());
 
     /**
      * Returns the extent of the execution that a coordinator has just run.
      *
      * @param cause the cause of its violation, or an empty string
      */
-    static Extent ofLast(Coordinator coordinator, String cause) {
+    static SearchStatistics ofLast(Coordinator coordinator, String cause) {
         long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
         SortedSet<String> faults = Faults.actedIn(coordinator.world());
         Port port = coordinator.world().port();
@@ -59,16 +59,16 @@ public record Extent(
             remarks.put(new Remark(leaks.isPresent() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
                     "leaks, because no execution came to rest (add Property.noLeaks, or settles)"), 1L);
         }
-        return new Extent(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
+        return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
                 faults.isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),
                 new TreeMap<>(cause.isEmpty() ? Map.of() : Map.of(cause, 1L)));
     }
 
-    Extent plus(Extent other) {
+    SearchStatistics plus(SearchStatistics other) {
         if (ends.isEmpty() || other.ends.isEmpty()) {
             return ends.isEmpty() ? other : this;
         }
-        return new Extent(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
+        return new SearchStatistics(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
                 Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
                 withOneReason(sum(remarks, other.remarks)), leaks.plus(other.leaks), sum(causes, other.causes));
     }

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs tests once without Heddle, in a child JVM whose main class this is. */
-final class PlainRun {
+final class NormalRun {
     private static final long POLL_MILLIS = 100;
 
     /** The file of the system properties, which a build tool may have set without flags. */
@@ -69,7 +69,7 @@ final class PlainRun {
     private volatile boolean killed;
 
     // A build tool such as sbt has Heddle in a class loader, not on the classpath of its JVM.
-    private final FreshJvm jvm = new FreshJvm(PlainRun.class.getName(), joined(TestClassPath.of(PlainRun.class)));
+    private final FreshJvm jvm = new FreshJvm(NormalRun.class.getName(), joined(TestClassPath.of(NormalRun.class)));
 
     /**
      * The result of one test.
@@ -84,7 +84,7 @@ final class PlainRun {
     }
 
     /** @param notes receives a line for each run, before it begins */
-    PlainRun(TestClasses classes, Consumer<String> notes) {
+    NormalRun(TestClasses classes, Consumer<String> notes) {
         this.classes = classes;
         this.notes = notes;
     }

@@ -3,7 +3,7 @@ package dev.heddle.runner.save;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files of a running search reflect its current finds. */
-class FindFilesTest {
+class CounterexampleFilesTest {
     private static final Header HEADER = Header.of("toy", 4, 7);
 
     @TempDir
     private Path out;
 
-    private static Find find(String invariant, long execution) {
-        return new Find(execution, new Outcome.Violated(Violation.of(invariant, List.of(), "")),
+    private static FailingExecution find(String invariant, long execution) {
+        return new FailingExecution(execution, new Outcome.Violated(Violation.of(invariant, List.of(), "")),
                 new Schedule(HEADER, List.of()));
     }
 
@@ -34,9 +34,9 @@ class FindFilesTest {
 
     @Test
     void lowerNumberedFindReplacesAHigherOne() throws IOException {
-        FindFiles finds = new FindFiles(RunFiles.below(out.toString(), HEADER, note -> {}));
-        Find late = find("sane", 9);
-        Find early = find("fair", 3);
+        CounterexampleFiles finds = new CounterexampleFiles(RunFiles.below(out.toString(), HEADER, note -> {}));
+        FailingExecution late = find("sane", 9);
+        FailingExecution early = find("fair", 3);
         finds.save(List.of(late));
         assertTrue(content("found.schedule").contains("# execution 9\n"));
         finds.save(List.of(early, late));

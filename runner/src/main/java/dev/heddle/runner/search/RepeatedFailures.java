@@ -3,7 +3,7 @@ package dev.heddle.runner.search;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.FailingExecution;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Queue;
@@ -11,12 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Reruns executions that failed in other processes. Rejects the target if any of them passes. */
-public final class RepeatedFinds implements ExecutionQueue {
+public final class RepeatedFailures implements ExecutionQueue {
     private final Queue<Long> executions;
     /** The execution that each thread is running, until it reports a failure. */
     private final Map<Thread, Long> expected = new ConcurrentHashMap<>();
 
-    public RepeatedFinds(Collection<Long> executions) {
+    public RepeatedFailures(Collection<Long> executions) {
         this.executions = new ConcurrentLinkedQueue<>(executions);
     }
 
@@ -38,8 +38,8 @@ public final class RepeatedFinds implements ExecutionQueue {
     }
 
     @Override
-    public void found(Find find, boolean last) {
-        expected.values().remove(find.execution());
+    public void found(FailingExecution failing, boolean last) {
+        expected.values().remove(failing.execution());
     }
 
     @Override

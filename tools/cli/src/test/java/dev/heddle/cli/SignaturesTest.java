@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A search tells finds apart, goes on past accepted ones, and says which situations it has missed. */
 @Tag("long")
-class CausesTest {
+class SignaturesTest {
     @TempDir
     private Path directory;
 
@@ -61,9 +61,9 @@ class CausesTest {
 
     @Test
     void aSearchInWhichEachExecutionEndsAtAnAcceptedFindDoesNotPass() {
-        CliRun.fuzzCase("PartlyHidden", directory, "--executions 5 --write-accepted --corpus " + directory);
+        CliRun.fuzzCase("PartlyHidden", directory, "--executions 5 --write-accepted --regressions " + directory);
 
-        CliRun run = CliRun.fuzzCase("PartlyHidden", directory, "--executions 1 --corpus " + directory);
+        CliRun run = CliRun.fuzzCase("PartlyHidden", directory, "--executions 1 --regressions " + directory);
 
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
     }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param seed the seed of the tests' own random numbers
  * @param deviations the differences from the {@linkplain Deviations default schedule}
  */
-record Order(TestSelection selection, StartDate beginsAt, long seed, List<Event> deviations) {
+record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List<Event> deviations) {
     /** The beginning of the name of a target that is a test. */
     static final String TARGET = "test:";
 
@@ -34,19 +34,20 @@ record Order(TestSelection selection, StartDate beginsAt, long seed, List<Event>
     /** The last event of each schedule. It is never reached, because an execution ends with its tests. */
     private static final Event END = new At(TimeUnit.SECONDS.toNanos(1_000_000), new End());
 
-    Order {
+    Interleaving {
         deviations = List.copyOf(deviations);
     }
 
     /** Returns the default schedule of some tests. */
-    static Order fixed(TestSelection selection, StartDate beginsAt) {
-        return new Order(selection, beginsAt, 0, List.of());
+    static Interleaving fixed(TestSelection selection, StartDate beginsAt) {
+        return new Interleaving(selection, beginsAt, 0, List.of());
     }
 
     /** Returns the order that a schedule describes. */
-    static Order of(Schedule schedule) {
+    static Interleaving of(Schedule schedule) {
         Header header = schedule.header();
-        return new Order(selection(subject(header), header.targetOptions()), header.timing().beginsAt(), header.seed(),
+        return new Interleaving(selection(subject(header), header.targetOptions()), header.timing().beginsAt(),
+                header.seed(),
                 schedule.events().stream().map(At::plain).filter(event -> !event.last()).toList());
     }
 
@@ -61,12 +62,12 @@ record Order(TestSelection selection, StartDate beginsAt, long seed, List<Event>
         return with == null ? subject : subject.with(with.equals(WHOLE_CLASS) ? List.of() : with.lines().toList());
     }
 
-    Order with(List<Event> others) {
-        return new Order(selection, beginsAt, seed, others);
+    Interleaving with(List<Event> others) {
+        return new Interleaving(selection, beginsAt, seed, others);
     }
 
-    Order withSeed(long other) {
-        return new Order(selection, beginsAt, other, deviations);
+    Interleaving withSeed(long other) {
+        return new Interleaving(selection, beginsAt, other, deviations);
     }
 
     Timing timing() {

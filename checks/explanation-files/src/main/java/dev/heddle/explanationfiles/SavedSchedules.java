@@ -18,11 +18,11 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** The schedules in a module's {@code schedules} directory. Successive replays reuse one class loader. */
-public final class SavedFinds implements AutoCloseable {
+public final class SavedSchedules implements AutoCloseable {
     private final List<Path> classPath;
     private final Queue<TargetClassPath> spare = new ConcurrentLinkedQueue<>();
 
-    public SavedFinds(Class<?> test) {
+    public SavedSchedules(Class<?> test) {
         classPath = TestClassPath.of(test);
     }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests suggestions for misspelled names. */
-class LikenessTest {
+class SimilarityTest {
     private static final List<String> KNOWN = List.of(
             "goto", "forget", "fuzz", "n1", "election-safety", "raft-45", "raft-56", "raft-58a");
 
@@ -34,6 +34,6 @@ class LikenessTest {
         "action,           none",
     })
     void suggestsTheNearestNameIfCloseEnough(String given, String nearest) {
-        assertEquals(nearest, Likeness.nearest(given, KNOWN).orElse("none"));
+        assertEquals(nearest, Similarity.nearest(given, KNOWN).orElse("none"));
     }
 }

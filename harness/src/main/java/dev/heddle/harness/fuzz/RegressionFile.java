@@ -13,7 +13,7 @@ import java.util.Arrays;
  * @param file a free name, or an existing file with the same content
  * @param kept true if the file already exists
  */
-public record CorpusPlace(Path file, boolean kept) {
+public record RegressionFile(Path file, boolean kept) {
     /** Returns the name of a failure: the simple name of the scenario's class, the invariant and the seed. */
     public static String name(String scenario, String invariant, Object seed) {
         String simple = ApplicationCode.simpleName(scenario);
@@ -21,14 +21,14 @@ public record CorpusPlace(Path file, boolean kept) {
     }
 
     /** Returns the first of {@code name.schedule}, {@code name-2.schedule}, … that is free or has this content. */
-    public static CorpusPlace of(Path directory, String name, String text) throws IOException {
+    public static RegressionFile of(Path directory, String name, String text) throws IOException {
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         for (int i = 1;; i++) {
             Path file = directory.resolve(name + (i == 1 ? "" : "-" + i) + ".schedule");
             if (!Files.exists(file)) {
-                return new CorpusPlace(file, false);
+                return new RegressionFile(file, false);
             } else if (Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), content)) {
-                return new CorpusPlace(file, true);
+                return new RegressionFile(file, true);
             }
         }
     }

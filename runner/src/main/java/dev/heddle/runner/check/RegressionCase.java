@@ -12,7 +12,7 @@ import java.nio.file.Path;
  *
  * @param name the path within the regression schedule directory
  */
-record CorpusCase(String name, Path file, ScenarioName scenario, LoadedScenario loaded, CallingTest test)
+record RegressionCase(String name, Path file, ScenarioName scenario, LoadedScenario loaded, CallingTest test)
         implements Runnable {
     @Override
     public void run() {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param target accepts the names of the targets whose schedules are wanted
  */
-public record Corpus(Path directory, Predicate<String> target) {
+public record RegressionSchedules(Path directory, Predicate<String> target) {
     private static final String SUFFIX = ".schedule";
 
     /** Returns the schedules that name a wanted target or no target, sorted by path. */

@@ -1,6 +1,6 @@
 package dev.heddle.runner.save;
 
-import dev.heddle.harness.fuzz.Find;
+import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
@@ -9,24 +9,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps a search's finds on disk while it runs. */
-public final class FindFiles {
+public final class CounterexampleFiles {
     private final RunFiles files;
     private List<Saved> saved = List.of();
 
     /** @param schedule the file, or null if the schedule could only be printed */
-    public record Saved(Find find, Path schedule) {}
+    public record Saved(FailingExecution failing, Path schedule) {}
 
-    public FindFiles(RunFiles files) {
+    public CounterexampleFiles(RunFiles files) {
         this.files = files;
     }
 
     /** Updates the files to match the given finds: writes changed finds and deletes obsolete files. */
-    public List<Saved> save(List<Find> finds) {
+    public List<Saved> save(List<FailingExecution> failures) {
         List<Saved> now = new ArrayList<>();
-        for (Find find : finds) {
+        for (FailingExecution failing : failures) {
             int i = now.size();
-            boolean known = i < saved.size() && saved.get(i).find() == find;
-            now.add(known ? saved.get(i) : write(find, RunFiles.name("found", i, ".schedule")));
+            boolean known = i < saved.size() && saved.get(i).failing() == failing;
+            now.add(known ? saved.get(i) : write(failing, RunFiles.name("found", i, ".schedule")));
         }
         for (Saved old : saved.subList(Math.min(now.size(), saved.size()), saved.size())) {
             files.delete(old.schedule());
@@ -35,18 +35,19 @@ public final class FindFiles {
         return saved;
     }
 
-    private Saved write(Find find, String name) {
+    private Saved write(FailingExecution failing, String name) {
         String text = ScheduleFormat.write(
-                find.schedule(), ScheduleOrigin.FOUND, List.of(summary(find), "execution " + find.execution()));
-        return new Saved(find, files.saveSchedule(name, text));
+                failing.schedule(), ScheduleOrigin.FOUND,
+                List.of(summary(failing), "execution " + failing.execution()));
+        return new Saved(failing, files.saveSchedule(name, text));
     }
 
-    private static String summary(Find find) {
-        if (find.outcome() instanceof Outcome.Violated v) {
+    private static String summary(FailingExecution failing) {
+        if (failing.outcome() instanceof Outcome.Violated v) {
             return v.violation().invariant() + ": " + v.violation().detail();
         }
-        return find.outcome() instanceof Outcome.Faulty f
+        return failing.outcome() instanceof Outcome.Faulty f
                 ? "error in the scenario's own code: " + f.error().getMessage()
-                : "rejected: " + ((Outcome.Rejected) find.outcome()).uncontrolled().what();
+                : "rejected: " + ((Outcome.Unsupported) failing.outcome()).uncontrolled().what();
     }
 }

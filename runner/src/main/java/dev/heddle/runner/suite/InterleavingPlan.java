@@ -9,7 +9,7 @@ import dev.heddle.harness.schedule.StartDate;
  * @param executions the most orders of a class. The first is the default schedule; 0 only replays.
  * @param nanos the real time after which only default schedules begin, or {@link #UNTIMED}
  */
-public record OrderPlan(long seed, StartDate beginsAt, int executions, long nanos) {
+public record InterleavingPlan(long seed, StartDate beginsAt, int executions, long nanos) {
     /** The number of orders if there is no other limit. */
     public static final int EXECUTIONS = 100;
 

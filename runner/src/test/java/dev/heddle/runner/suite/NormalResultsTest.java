@@ -21,17 +21,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PlainResultsTest {
+class NormalResultsTest {
     private static final TestSelection ALL = TestSelection.parse("C");
     private static final Map<String, String> SLOW_FIXTURE = overLimit(Set.of(TestProgress.FIXTURE));
 
     private final List<List<String>> runs = new ArrayList<>();
 
-    private PlainResults plainly(Map<String, Status> results) {
-        return new PlainResults((selection, reason, limit) -> {
+    private NormalResults plainly(Map<String, Status> results) {
+        return new NormalResults((selection, reason, limit) -> {
             runs.add(selection.tests());
             return results.keySet().stream().collect(
-                    Collectors.toMap(test -> test, test -> new PlainRun.Result(results.get(test), List.of())));
+                    Collectors.toMap(test -> test, test -> new NormalRun.Result(results.get(test), List.of())));
         });
     }
 
@@ -50,7 +50,7 @@ class PlainResultsTest {
 
     @Test
     void onlyTheFailedTestsAreCompared() {
-        List<TestVerdict> verdicts = List.of(verdict("a", Kind.REJECTED), verdict("b", Kind.FAILED));
+        List<TestVerdict> verdicts = List.of(verdict("a", Kind.UNSUPPORTED), verdict("b", Kind.FAILED));
         List<TestVerdict> compared = plainly(Map.of("b", Status.PASSED))
                 .compared(new ClassVerdicts.Result(verdicts, Set.of("b"), Map.of(), true));
         assertEquals(List.of(List.of("b")), runs);
@@ -70,9 +70,10 @@ class PlainResultsTest {
     @Test
     void aBusyThreadCountsOnlyAgainstItsOwnTest() {
         Set<String> both = Set.of("leaks", "slow");
-        PlainRun.Result passed = new PlainRun.Result(Status.PASSED, List.of());
-        PlainResults plain = new PlainResults((selection, reason, limit) -> Stream
-                .concat(selection.tests().stream(), Stream.of(PlainRun.BUSY).filter(any -> selection.includes("leaks")))
+        NormalRun.Result passed = new NormalRun.Result(Status.PASSED, List.of());
+        NormalResults plain = new NormalResults((selection, reason, limit) -> Stream
+                .concat(selection.tests().stream(),
+                        Stream.of(NormalRun.BUSY).filter(any -> selection.includes("leaks")))
                 .collect(Collectors.toMap(test -> test, test -> passed)));
 
         assertEquals(List.of("leaks failed", "slow rejected"), outcomes(plain.compared(new ClassVerdicts.Result(
@@ -93,7 +94,7 @@ class PlainResultsTest {
     @Test
     void aFixtureThatFailsPlainlyFailsItsTests() {
         List<TestVerdict> verdicts = List.of(verdict(TestProgress.FIXTURE, Kind.ACCEPTED), verdict("a", Kind.ACCEPTED));
-        PlainResults plain = plainly(Map.of(TestProgress.FIXTURE, Status.FAILED, "a", Status.PASSED));
+        NormalResults plain = plainly(Map.of(TestProgress.FIXTURE, Status.FAILED, "a", Status.PASSED));
         assertEquals(List.of("a failed"), outcomes(plain.withAcceptedTestsRun(verdicts, ALL)));
     }
 
@@ -128,7 +129,7 @@ class PlainResultsTest {
 
     @Test
     void nothingRunsPlainlyIfNoTestIsAccepted() {
-        List<TestVerdict> verdicts = List.of(verdict("a", Kind.PASSED), verdict("b", Kind.REJECTED));
+        List<TestVerdict> verdicts = List.of(verdict("a", Kind.PASSED), verdict("b", Kind.UNSUPPORTED));
 
         assertEquals(verdicts, plainly(Map.of()).withAcceptedTestsRun(verdicts, ALL));
         assertEquals(List.of(), runs);
@@ -147,9 +148,9 @@ class PlainResultsTest {
 
     @Test
     void aRunThatHasNotTakenPlaceIsNoFailure() {
-        Map<String, PlainRun.Result> results = new PlainRun(new TestClasses(List.of(), true), note -> {})
+        Map<String, NormalRun.Result> results = new NormalRun(new TestClasses(List.of(), true), note -> {})
                 .run(TestSelection.parse("C#a"), "", Duration.ofMinutes(1));
-        PlainResults plain = new PlainResults((selection, reason, limit) -> results);
+        NormalResults plain = new NormalResults((selection, reason, limit) -> results);
 
         String details = plain.compared(
                 new ClassVerdicts.Result(List.of(verdict("a", Kind.FAILED)), Set.of("a"), Map.of(), true))
@@ -169,7 +170,7 @@ class PlainResultsTest {
         path.add(Files.createDirectory(directory.resolve("only-for-tests")));
         TestSelection test = TestSelection.parse("dev.heddle.awkward.ReadsProperties#seesItsClassPath");
 
-        assertEquals(Map.of("seesItsClassPath", new PlainRun.Result(Status.PASSED, List.of())),
-                new PlainRun(new TestClasses(path, true), note -> {}).run(test, "", Duration.ofMinutes(1)));
+        assertEquals(Map.of("seesItsClassPath", new NormalRun.Result(Status.PASSED, List.of())),
+                new NormalRun(new TestClasses(path, true), note -> {}).run(test, "", Duration.ofMinutes(1)));
     }
 }

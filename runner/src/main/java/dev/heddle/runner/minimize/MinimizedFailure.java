@@ -17,7 +17,7 @@ import java.util.List;
  * @param others the other violations that occurred
  * @param refusal the reason why minimizing was refused, or null
  */
-public record MinimizedFind(
+public record MinimizedFailure(
         Minimized minimized, Path schedule, Explanation explanation, List<Other> others, Verification verification,
         Refusal refusal) {
     /** An execution with another violation. Its file is null if it could not be saved. */
@@ -31,8 +31,8 @@ public record MinimizedFind(
     public record Refusal(int exit, String message, UncontrolledBehavior uncontrolled) {}
 
     /** @param best the best schedule so far, or null */
-    static MinimizedFind refused(Refusal refusal, Path best) {
-        return new MinimizedFind(null, best, Explanation.NONE, List.of(), Verification.NONE, refusal);
+    static MinimizedFailure refused(Refusal refusal, Path best) {
+        return new MinimizedFailure(null, best, Explanation.NONE, List.of(), Verification.NONE, refusal);
     }
 
     /** Returns true if a minimized schedule was saved and did not fail verification. */

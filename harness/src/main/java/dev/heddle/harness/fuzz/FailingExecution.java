@@ -11,9 +11,9 @@ import dev.heddle.harness.strategy.Outcome;
  * @param schedule the executed events, up to the failing step
  * @param cause the {@link FailureSignature} as a line; empty unless the outcome is a violation
  */
-public record Find(long execution, Outcome outcome, Schedule schedule, String cause) {
+public record FailingExecution(long execution, Outcome outcome, Schedule schedule, String cause) {
     /** Creates a failure without a cause. */
-    public Find(long execution, Outcome outcome, Schedule schedule) {
+    public FailingExecution(long execution, Outcome outcome, Schedule schedule) {
         this(execution, outcome, schedule, "");
     }
 
@@ -24,6 +24,6 @@ public record Find(long execution, Outcome outcome, Schedule schedule, String ca
         }
         return outcome instanceof Outcome.Faulty f
                 ? f.error().getMessage()
-                : ((Outcome.Rejected) outcome).uncontrolled().what();
+                : ((Outcome.Unsupported) outcome).uncontrolled().what();
     }
 }
