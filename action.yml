@@ -4,17 +4,17 @@ branding: { icon: shuffle, color: blue }
 
 inputs:
   version:
-    description: The version of Heddle, for Maven and for merging. The default is that of the action's tag.
+    description: The Heddle version, for Maven and for merging. The default is that of the action's tag.
   time:
     description: A time budget, such as 10m. Without one, each test runs in 100 schedules.
   seed:
-    description: The seed of the orders.
+    description: The seed for generating schedules.
   shard:
-    description: The part of the test classes to run, such as 2/8.
+    description: The shard of the test classes to run, such as 2/8.
   accept-unsupported:
     description: If true, tests that Heddle cannot run do not fail the job.
   merge:
-    description: If true, runs no tests, and sums up the results of all shards.
+    description: If true, runs no tests, and merges the results of all shards.
     default: "false"
   command:
     description: The command that runs Heddle. The default depends on the project's build file.

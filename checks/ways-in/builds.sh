@@ -16,7 +16,7 @@ check_maven_logging() {
     expect 0 'mvn -B -ntp test' 'Tests: succeeded 1, failed 0'
     write_class_path with
     expect_same_libraries
-    expect 0 "mvn -B -ntp $goal:test -Dheddle.executions=5" '1 test, 5 orders each: 1 passed'
+    expect 0 "mvn -B -ntp $goal:test -Dheddle.executions=5" '1 test, 5 schedules each: 1 passed'
 }
 
 check_sbt_logging() {
@@ -31,7 +31,7 @@ check_sbt_logging() {
     expect 0 "$test" 'Tests: succeeded 1, failed 0'
     tail -n 1 "$log" > with
     expect_same_libraries
-    expect 0 "sbt 'heddleTest -- -Dheddle.executions=5'" '1 test, 5 orders each: 1 passed'
+    expect 0 "sbt 'heddleTest -- -Dheddle.executions=5'" '1 test, 5 schedules each: 1 passed'
 }
 
 expect_same_libraries() {

@@ -373,7 +373,7 @@ public final class DebugSession {
         if (timeline.outcome() instanceof Outcome.Violated violated) {
             return violated.violation().invariant() + " violated";
         } else if (timeline.outcome() instanceof Outcome.Unsupported rejected) {
-            return "rejected: " + rejected.uncontrolled().what();
+            return "unsupported: " + rejected.uncontrolled().what();
         }
         return "no violation";
     }

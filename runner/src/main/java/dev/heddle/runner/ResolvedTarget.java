@@ -166,7 +166,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
                 }
             }, heartbeat);
         } catch (HookError | RuntimeException failed) {
-            return Explanation.untold(violation, "a replay has failed with " + failed);
+            return Explanation.untold(violation, "a replay failed with " + failed);
         }
     }
 

@@ -191,7 +191,7 @@ class CheckTest {
                     return new Tap();
                 }))));
 
-        assertTrue(error.getMessage().startsWith("rejected: "), error.getMessage());
+        assertTrue(error.getMessage().startsWith("unsupported: "), error.getMessage());
         assertFalse(error.getMessage().contains("hangs"), error.getMessage());
     }
 

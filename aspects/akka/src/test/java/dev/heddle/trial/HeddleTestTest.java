@@ -241,7 +241,7 @@ class HeddleTestTest {
         Files.copy(small, second);
         List<Said> all = run(Taken.class);
         assertEquals(2, all.size(), all::toString);
-        assertHas(all.get(1), TestExecutionResult.Status.FAILED, "it is in the corpus already: " + second);
+        assertHas(all.get(1), TestExecutionResult.Status.FAILED, "it is already a regression schedule: " + second);
     }
 
     @Test
@@ -373,7 +373,8 @@ class HeddleTestTest {
     void aHandlerThatHangsFailsTheTest() {
         try {
             assertHas(only(run(Hangs.class)), TestExecutionResult.Status.FAILED,
-                    "rejected: a handler has been running for ", "Glass.poured", "it keeps running", "found.schedule");
+                    "unsupported: a handler has been running for ", "Glass.poured", "it keeps running",
+                    "found.schedule");
         } finally {
             Security.setProperty(Glass.RELEASED, "");
         }

@@ -40,9 +40,9 @@ class TestcontainersTest {
     void version1RunsInSeveralOrdersAndExplainsFailures() throws Exception {
         String output = heddle(10, "test WithPostgres NeedsDocker Mistaken --executions 4", VERSION_1);
         assertSays(output, REFUSALS);
-        assertSays(output, "1 failed, 1 flaky, 13 rejected, 6 passed", "dependency dev.heddle:heddle-kafka",
+        assertSays(output, "1 failed, 1 flaky, 13 unsupported, 6 passed", "dependency dev.heddle:heddle-kafka",
                 "SELECT count FROM stock", "which returns (3)", "note: Heddle replaced the image postgres:9.6");
-        assertFalse(output.contains("plain runtime") || output.contains("closes its connection"), output);
+        assertFalse(output.contains("not be compared") || output.contains("closes its connection"), output);
     }
 
     @Test
@@ -50,7 +50,8 @@ class TestcontainersTest {
         String output = heddle(13, "test With* NeedsDocker --executions 1",
                 VERSION_2 + File.pathSeparator + "../../services/kafka/target/heddle-kafka.jar");
         assertSays(output, REFUSALS);
-        assertSays(output, "13 rejected, 8 passed", "SASL or TLS", "replaced the image apache/kafka:3.8.0 with Kafka");
+        assertSays(output, "13 unsupported, 8 passed", "SASL or TLS",
+                "replaced the image apache/kafka:3.8.0 with Kafka");
     }
 
     @Test
@@ -67,7 +68,7 @@ class TestcontainersTest {
     @Test
     void aTestOverTheLimitIsNoLivelockIfNothingCanConfirmThat() throws Exception {
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Dheddle.hangAfter=10s");
-        assertSays(heddle(13, "test Heavy --executions 1", VERSION_2), "exceeds a limit of Heddle");
+        assertSays(heddle(13, "test Heavy --executions 1", VERSION_2), "exceeds a Heddle limit");
     }
 
     private String heddle(int exitCode, String arguments, String jars) throws Exception {

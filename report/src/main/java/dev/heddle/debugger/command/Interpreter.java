@@ -51,7 +51,7 @@ public final class Interpreter {
     }
 
     /** Returns the position for the prompt. */
-    public String place() {
+    public String position() {
         return session.position() + "/" + session.timeline().size();
     }
 

@@ -107,7 +107,7 @@ final class Presentation {
                 timeline.violation().nodes().forEach(node -> text("  " + line(node, session.position())));
             }
         } else if (timeline.outcome() instanceof Outcome.Unsupported rejected) {
-            screen.show(Style.ALERT, "rejected: " + rejected.uncontrolled().what());
+            screen.show(Style.ALERT, "unsupported: " + rejected.uncontrolled().what());
             note("  fix: " + rejected.uncontrolled().remedy());
         }
     }

@@ -34,7 +34,7 @@ public record TestReport(String name, List<Case> cases) {
     public record Case(String name, double seconds, Status status, String message, String text) {
         /** Returns the case with a line that names its report page. */
         public Case shownIn(Object page) {
-            return new Case(name, seconds, status, message, text + "\nlook at it: " + page);
+            return new Case(name, seconds, status, message, text + "\nreport: " + page);
         }
     }
 

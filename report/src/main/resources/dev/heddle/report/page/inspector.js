@@ -78,7 +78,7 @@ class Inspector {
     const card = html("section", "card broken");
     const stuck = number === violation.stuckSince && number !== this.execution.count;
     html("h3", null, stuck ? `Nothing after this step changes ${violation.nodes.join(", ") || "any node"}`
-      : violation.stuckSince ? `${violation.invariant} did not come true in time`
+      : violation.stuckSince ? `${violation.invariant} did not become true in time`
         : `${violation.invariant} is violated here`, card);
     html("p", null, violation.detail, card);
     for (const line of this.execution.step(number).log || []) {
@@ -103,7 +103,7 @@ class Inspector {
     line.append(".");
     const again = message.ended === number ? this.execution.step(number).again || [] : [];
     if (again.length > 0) {
-      const note = html("p", "again", `${message.to} got exactly the same from ${message.from} before, at step `, card);
+      const note = html("p", "again", `${message.to} got the same message from ${message.from} before, at step `, card);
       again.slice(-5).forEach((earlier, i) => {
         if (i > 0) { note.append(", "); }
         this.#link(earlier, note);
@@ -138,7 +138,7 @@ class Inspector {
       if (sent.length > 50) { html("li", null, `and ${sent.length - 50} more`, list); }
     }
     (step.answers || []).forEach(answer =>
-      html("p", null, `${answer.from} answers ${answer.client}: ${clipped(answer.text, 300)}`, card));
+      html("p", null, `${answer.from} replies to ${answer.client}: ${clipped(answer.text, 300)}`, card));
     const log = (step.log || []).filter(line => line.level !== STACK);
     if (log.length > 0) {
       html("pre", "contents log", log.map(line => `${line.source} ${line.level} ${line.text}`).join("\n"), card);
@@ -157,7 +157,7 @@ class Inspector {
     const what = message.kind === "message" ? `sends ${kindOf(message.text)} to ${message.to}`
       : message.kind === "timer" ? `sets the timer ${kindOf(message.text)}`
         : message.text === "resume" ? `schedules the next step of ${this.execution.actors.get(message.to)}`
-          : `hands over the task ${clipped(message.text, 80)} of ${message.to}`;
+          : `submits the task ${clipped(message.text, 80)} of ${message.to}`;
     const link = html("button", "link", what, item);
     link.type = "button";
     link.addEventListener("click", () => this.listener.pick(message));

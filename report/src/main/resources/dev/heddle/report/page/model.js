@@ -62,7 +62,7 @@ class Execution {
     if (step.line) {
       step.words = step.line.text;
     } else if (step.kind === "run" && delivery) {
-      step.words = `${step.actor} ${/^resume( at |$)/.test(delivery.text) ? "goes on" : "runs " + delivery.text}`;
+      step.words = `${step.actor} ${/^resume( at |$)/.test(delivery.text) ? "resumes" : "runs " + delivery.text}`;
     }
   }
 

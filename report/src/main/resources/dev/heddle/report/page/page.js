@@ -253,8 +253,8 @@ matchMedia("(prefers-color-scheme: dark)").addEventListener("change", offerOther
 offerOtherTheme();
 
 function legend() {
-  const signs = [["boot", "starts"], ["deliver", "gets a message"], ["fire", "a timer fires"], ["run", "a task runs"],
-    ["command", "a client asks"], ["crash", "crashes"], ["throw", "a fault in a node"]];
+  const signs = [["boot", "starts"], ["deliver", "receives a message"], ["fire", "a timer fires"],
+    ["run", "a task runs"], ["command", "a client request"], ["crash", "crashes"], ["throw", "a fault in a node"]];
   signs.forEach(([kind, meaning]) => {
     const item = html("span", null, null, $("legend"));
     mark(kind, 9, 9, "chosen", svg("svg", {width: 18, height: 18, "aria-hidden": true}, item));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * script .ci/page-tests generates the pages and passes their location.
  */
 class RaftInChromium extends Browsing {
-    private static final Pattern REPEATED = Pattern.compile("(n\\d) got exactly the same from (n\\d) before, at .*");
+    private static final Pattern REPEATED = Pattern.compile("(n\\d) got the same message from (n\\d) before, at .*");
 
     private static Path written(String name) {
         String directory = System.getProperty("heddle.pages");

@@ -50,7 +50,7 @@ class ReportInChromium extends CourierReports {
         assertEquals("11 / 19", position());
         assertEquals("It first goes wrong here", page.text(".card.wrong h3"));
         assertEquals("parcels121", page.text(".card.wrong tbody tr.differs"));
-        assertEquals("n2 got exactly the same from n1 before, at step 6.", page.text(".again"));
+        assertEquals("n2 got the same message from n1 before, at step 6.", page.text(".again"));
         assertEquals("./heddle replay 'it''s'.schedule", page.text("#replay"));
         page.screenshot(SCREENSHOTS.resolve("wide-light.png"));
     }
@@ -227,7 +227,7 @@ class ReportInChromium extends CourierReports {
         assertEquals("last change", page.text(".row.selected .badge.broken"));
         assertEquals("Nothing after this step changes n2", page.text(".card.broken h3"));
         page.press("End");
-        assertEquals("progress did not come true in time", page.text(".card.broken h3"));
+        assertEquals("progress did not become true in time", page.text(".card.broken h3"));
     }
 
     @Test

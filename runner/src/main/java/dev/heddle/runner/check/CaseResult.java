@@ -47,7 +47,7 @@ public record CaseResult(TestStatus status, String message, List<String> details
             next.add("if the thread hangs within the JDK or a runtime, it keeps running until its JVM ends");
         }
         next.addAll(replaying(replay));
-        return failed(List.of("rejected: " + uncontrolled.what(), "  " + where), uncontrolled.details(), next);
+        return failed(List.of("unsupported: " + uncontrolled.what(), "  " + where), uncontrolled.details(), next);
     }
 
     static List<String> replaying(String command) {

@@ -122,7 +122,8 @@ public final class CheckSettings implements Fuzzer {
 
     private static void orphan(Path schedule, String target) {
         throw new UsageException(schedule + " is never replayed, because there is no scenario " + target
-                + "; correct its target, or delete it; if it is another module's, give each module its own corpus");
+                + "; correct its target, or delete it; if it is another module's, give each module its own"
+                + " regression directory");
     }
 
     /** Finds and configures the target named in a header. */

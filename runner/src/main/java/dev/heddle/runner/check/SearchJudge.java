@@ -42,7 +42,7 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
         if (result.exit() == ExitCode.USAGE) {
             throw result.mistakes().get(0);
         }
-        List<String> report = Stream.ofNullable(result.report()).map(file -> "look at it: " + file).toList();
+        List<String> report = Stream.ofNullable(result.report()).map(file -> "report: " + file).toList();
         return result.primary().map(failing -> failure(failing).with(result.caveats().ofFailure()).with(report))
                 .orElseGet(() -> success(page));
     }
@@ -73,7 +73,7 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
         } else if (!failing.replayable()) {
             String output = failing.verification().output();
             return CaseResult.failed(what,
-                    output.isEmpty() ? NOT_DETERMINISTIC : List.of("The replay of this find failed: " + output),
+                    output.isEmpty() ? NOT_DETERMINISTIC : List.of("This failure could not be replayed: " + output),
                     List.of("the schedule: " + failing.schedule()));
         }
         what.add("  " + length(failing));
@@ -101,7 +101,7 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
             return keeping(failing.shortest(),
                     RegressionFile.of(regressions, name, Files.readString(failing.shortest())));
         } catch (IOException e) {
-            return List.of("cannot use the corpus " + regressions + ": " + FileErrors.words(e));
+            return List.of("cannot use the regression directory " + regressions + ": " + FileErrors.words(e));
         }
     }
 
@@ -111,7 +111,7 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
      */
     private List<String> keeping(Path file, RegressionFile place) throws IOException {
         if (place.kept()) {
-            return List.of("it is in the corpus already: " + place.file());
+            return List.of("it is already a regression schedule: " + place.file());
         } else if (keep) {
             Files.createDirectories(regressions);
             WholeFile.write(place.file(), Files.readAllBytes(file));

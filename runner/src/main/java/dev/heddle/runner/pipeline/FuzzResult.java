@@ -100,7 +100,7 @@ public record FuzzResult(
             lines.addAll(caveats().lines());
         } else {
             search.tally().statistics().texts(Remark.Topic.REFUSED)
-                    .forEach(refusal -> lines.add("refused: the application " + refusal));
+                    .forEach(refusal -> lines.add("blocked: the application " + refusal));
             lines.addAll(caveats().ofFailure());
         }
         search.tally().statistics().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
@@ -134,7 +134,7 @@ public record FuzzResult(
         return "exercised: " + Quantity.of(tally.commands(), "command") + " with "
                 + Quantity.of(tally.replies(), "answer") + "; " + (acted.isEmpty() ? "no faults"
                         : String.join(", ", acted) + " in " + Quantity.of(tally.statistics().withFaults(), "execution"))
-                + (acted.equals(on) ? "" : "; switched on, but without effect: " + String.join(", ", idleFaults()))
+                + (acted.equals(on) ? "" : "; enabled, but had no effect: " + String.join(", ", idleFaults()))
                 + (off.isEmpty() ? "" : "; not exercised: " + String.join(", ", off));
     }
 }

@@ -76,7 +76,7 @@ public record ScenarioSummary(FuzzResult result) {
                 counts(Remark.Topic.CHECKED, result.options().invariants())));
         List<String> faults = Faults.ids(result.options().settings().faults());
         sections.add(faults.isEmpty()
-                ? new Section.Notes("Faults", List.of("No fault was switched on."))
+                ? new Section.Notes("Faults", List.of("No faults were enabled."))
                 : new Section.Table("Faults", List.of("fault", "executions in which it acted"),
                         counts(Remark.Topic.FAULT, faults)));
         if (!sources.isEmpty() && tally.executions() > 0) {

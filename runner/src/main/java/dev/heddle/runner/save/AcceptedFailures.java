@@ -109,7 +109,7 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
     /** @throws UsageException if a schedule is malformed */
     public List<Schedule> schedules() {
         return entries.keySet().stream().filter(this::hasOrder)
-                .map(name -> ScheduleFile.parse(file + ", the order of " + name,
+                .map(name -> ScheduleFile.parse(file + ", the schedule of " + name,
                         entries.get(name).order.strip() + "\n"))
                 .toList();
     }

@@ -52,11 +52,11 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         if (most == 1) {
             return ", in the default schedule";
         } else if (counts.get(0) == most) {
-            return ", " + Quantity.of(most, "order") + " each";
+            return ", " + Quantity.of(most, "schedule") + " each";
         }
         List<Integer> several = counts.stream().filter(count -> count > 1).toList();
         String range =
-                (several.get(0) == most ? "" : Quantity.of(several.get(0)) + " to ") + Quantity.of(most, "order");
+                (several.get(0) == most ? "" : Quantity.of(several.get(0)) + " to ") + Quantity.of(most, "schedule");
         return several.size() == counts.size() ? ", " + range + " each"
                 : ", " + Quantity.of(counts.size() - several.size()) + " in the default schedule and "
                         + Quantity.of(several.size()) + " in " + range;
@@ -66,8 +66,8 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     public static Optional<String> neglect(List<TestVerdict> verdicts) {
         return Optional.of(verdicts.stream().filter(verdict -> verdict.executions().neglected()).count())
                 .filter(count -> count > 0)
-                .map(count -> "the time was used up before " + Quantity.of(count, "concurrent test")
-                        + " ran in a second order, so a race there was not looked for; give the run more time");
+                .map(count -> "time ran out before " + Quantity.of(count, "concurrent test")
+                        + " ran in a second schedule, so races may have been missed; give the run more time");
     }
 
     /** Deletes the page and the Markdown of an earlier run. */
@@ -91,7 +91,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
             text.append("\n").append(SUMMARY).append(" has ").append(told.size() - MAX_EXPLAINED).append(" more.\n");
         }
         if (!ofRun.reason().isEmpty()) {
-            text.append("\n**no pass**: ").append(ofRun.reason()).append("\n");
+            text.append("\n**not passed**: ").append(ofRun.reason()).append("\n");
         }
         return WholeFile.write(Files.createDirectories(out).resolve(MARKDOWN), text.toString());
     }

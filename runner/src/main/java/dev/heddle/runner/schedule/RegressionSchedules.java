@@ -26,7 +26,7 @@ public record RegressionSchedules(Path directory, Predicate<String> target) {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.toString().endsWith(SUFFIX)).filter(this::isOurs).sorted().toList();
         } catch (IOException e) {
-            throw new UsageException("the corpus " + directory + " cannot be read: " + e.getMessage(), e);
+            throw new UsageException("cannot read the regression directory " + directory + ": " + e.getMessage(), e);
         }
     }
 

@@ -184,7 +184,7 @@ public record SearchSettings(SettingValues values) {
         }
         Set<FaultKind> wanted = new LinkedHashSet<>(faults);
         wanted.add(fault.get());
-        throw new UsageException(problem + "is off; switch it on with " + Settings.FAULTS.option() + " "
+        throw new UsageException(problem + "is off; enable it with " + Settings.FAULTS.option() + " "
                 + String.join(",", Faults.ids(wanted)));
     }
 

@@ -43,7 +43,7 @@ public final class Settings {
 
     public static final Setting<List<String>> BUGS = add("bugs", new Role(SCENARIOS, TARGET),
             names("ID", REPEATED),
-            "The seeded bugs to switch on, or 'none'. Default: none, or as recorded in a schedule.");
+            "The seeded bugs to enable, or 'none'. Default: none, or as recorded in a schedule.");
 
     public static final Setting<List<String>> TARGET_OPTIONS = add("targetOptions", new Role(SCENARIOS, TARGET),
             texts("K[=V]"),
@@ -146,7 +146,7 @@ public final class Settings {
 
     public static final Setting<Boolean> KEEP = add("keep", new Role(SCENARIOS, PROCESS),
             FLAG,
-            "Copy a failure into the corpus.");
+            "Copy a failure into the regression directory.");
 
     public static final Setting<Path> SCHEDULE = add("schedule", new Role(BOTH, PROCESS),
             FILE,
@@ -156,7 +156,8 @@ public final class Settings {
             "Run only the K-th of N shards: every N-th test class, or every N-th execution of a scenario.");
 
     public static final Setting<Path> ACCEPT = add("accept", new Role(BOTH, PROCESS), FILE,
-            "The list of accepted failures, which do not fail a run. Default: accepted-failures.txt in the corpus.");
+            "The list of accepted failures, which do not fail a run. Default: accepted-failures.txt in the"
+            + " regression directory.");
 
     public static final Setting<Boolean> WRITE_ACCEPTED = add("writeAccepted", new Role(BOTH, PROCESS), FLAG,
             "Add the flaky tests and the violations of this run to the list of accepted failures.");

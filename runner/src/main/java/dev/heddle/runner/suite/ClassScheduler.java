@@ -98,7 +98,7 @@ final class ClassScheduler {
         handedOutNanos.forEach((work, nanos) -> {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(clock.getAsLong() - nanos);
             if (seconds >= SLOW_SECONDS) {
-                lines.add(seconds + " s " + (work instanceof RunOrder ? "in one order of " : "in the analysis of ")
+                lines.add(seconds + " s " + (work instanceof RunOrder ? "in one schedule of " : "in the analysis of ")
                         + work.run().className());
             }
         });

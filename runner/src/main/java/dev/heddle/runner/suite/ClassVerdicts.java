@@ -130,7 +130,7 @@ final class ClassVerdicts {
         }
         AcceptedFailures known = files.options().known();
         if (tally.passing != null && known.hasOrder(name(test)) && !stopped.getAsBoolean()) {
-            return of(test, Kind.FIXED, tally, "passes in its saved order now; remove it from " + known.file(),
+            return of(test, Kind.FIXED, tally, "now passes in its saved schedule; remove it from " + known.file(),
                     List.of());
         }
         if (tally.executions == 0 && tally.passing != null && tally.passing.unreached() != null) {
@@ -139,7 +139,7 @@ final class ClassVerdicts {
         }
         UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
         return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "",
-                denial == null ? List.of() : List.of("refused: " + inWordsOfTest(denial)));
+                denial == null ? List.of() : List.of("blocked: " + inWordsOfTest(denial)));
     }
 
     private static String inWordsOfTest(UncontrolledBehavior behavior) {
@@ -159,7 +159,7 @@ final class ClassVerdicts {
         List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
         details.add("fix: look for state that outlives an execution, such as a static field of Akka, Scala or Mockito");
         return of(test, files.options().accepts(tally) ? Kind.KNOWN : Kind.FLAKY, tally,
-                "failed once, but not when the same order was replayed", details);
+                "failed once, but not when the same schedule was replayed", details);
     }
 
     private TestVerdict failure(String test, TestTally tally, TestCounterexample example) {
@@ -189,7 +189,7 @@ final class ClassVerdicts {
                 && !test.equals(TestProgress.FIXTURE)) {
             // Only a run without Heddle could tell a livelock from a test that needs more time.
             details.set(0, failure.neutralLine());
-            return of(test, Kind.UNSUPPORTED, tally, "exceeds a limit of Heddle, and cannot run without Heddle",
+            return of(test, Kind.UNSUPPORTED, tally, "exceeds a Heddle limit, and cannot run without Heddle",
                     details);
         }
         boolean flaky = tally.executions == 0 ? passes : tally.failures < tally.executions;
@@ -203,10 +203,10 @@ final class ClassVerdicts {
         if (tally.failures == 0) {
             return "fails in its saved schedule";
         } else if (tally.failures < tally.executions) {
-            return "fails in " + Quantity.of(tally.failures) + " of " + Quantity.of(tally.executions, "order");
+            return "fails in " + Quantity.of(tally.failures) + " of " + Quantity.of(tally.executions, "schedule");
         }
         String interleavings =
-                tally.executions == 1 ? "the default schedule" : "all " + Quantity.of(tally.executions, "order");
+                tally.executions == 1 ? "the default schedule" : "all " + Quantity.of(tally.executions, "schedule");
         return "fails in " + interleavings + (passes ? ", but passes in others" : "");
     }
 

@@ -51,7 +51,7 @@ final class NormalResults {
                 selection -> runs.run(selection, COMPARISON, limit), (verdict, results) -> {
                     NormalRun.Result plain = worst(results, verdict.test());
                     if (plain == null || plain.status() == Status.SKIPPED) {
-                        return notingWhy(verdict, "It could not be compared with the plain runtime.", results);
+                        return notingWhy(verdict, "It could not be compared with a run without Heddle.", results);
                     } else if (plain.timedOut()) {
                         return noting(verdict,
                                 "It does not end within " + limit.toSeconds() + " s without Heddle either.");
@@ -62,7 +62,7 @@ final class NormalResults {
                                 "It passes without Heddle, so the difference is probably Heddle's own.");
                     }
                     return results.containsKey(NormalRun.BUSY) && isBusyAlone(verdict, run, limit)
-                            ? noting(verdict, "It passes without Heddle, but a thread goes on computing there.")
+                            ? noting(verdict, "It passes without Heddle, but a thread keeps computing there.")
                             : rejected(verdict, run);
                 });
     }
@@ -94,7 +94,7 @@ final class NormalResults {
      */
     private static TestVerdict rejected(TestVerdict verdict, ClassVerdicts.Result run) {
         Stream<String> limit = Stream.ofNullable(run.overLimit().get(verdict.test()));
-        return verdict.with(Kind.UNSUPPORTED, new Reason("exceeds a limit of Heddle, but passes without Heddle",
+        return verdict.with(Kind.UNSUPPORTED, new Reason("exceeds a Heddle limit, but passes without Heddle",
                 Stream.concat(limit, verdict.details().stream().skip(1)).toList()));
     }
 
@@ -122,7 +122,7 @@ final class NormalResults {
         List<TestVerdict> tests =
                 verdicts.stream().filter(verdict -> !(hasTests && isAccepted(verdict) && isFixture(verdict))).toList();
         return revised(tests, NormalResults::isAccepted,
-                rejected -> runs.run(hasTests ? rejected : selected, "because Heddle has rejected it; that result"
+                rejected -> runs.run(hasTests ? rejected : selected, "because it is unsupported; that result"
                         + " counts", LIMIT_IF_COUNTED),
                 NormalResults::counted);
     }
@@ -148,7 +148,7 @@ final class NormalResults {
                 : plain.status() == Status.PASSED ? Kind.PASSED : Kind.SKIPPED;
         return new TestVerdict(rejected.className(), rejected.test(), outcome, rejected.executions(),
                 "without Heddle; in Heddle it " + rejected.message(),
-                plain == null ? List.of("the plain JVM ended before this test reported a result") : plain.failure(),
+                plain == null ? List.of("the normal JVM ended before this test reported a result") : plain.failure(),
                 null);
     }
 

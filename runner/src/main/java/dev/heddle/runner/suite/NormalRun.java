@@ -128,7 +128,7 @@ final class NormalRun {
                 jvm.directories().delete(directory);
             }
         } catch (IOException e) {
-            return withoutResults(false, "the plain JVM cannot be started: " + e.getMessage(), "");
+            return withoutResults(false, "the normal JVM cannot be started: " + e.getMessage(), "");
         }
     }
 
@@ -138,11 +138,11 @@ final class NormalRun {
             boolean begun = Files.exists(file);
             Map<String, Result> results = begun ? results(read(file)) : Map.of();
             return !begun || results.isEmpty() && ended.exit() != 0
-                    ? withoutResults(begun, "the plain JVM ended with the exit code " + ended.exit(),
+                    ? withoutResults(begun, "the normal JVM ended with exit code " + ended.exit(),
                             begun ? ended.err() : ended.text())
                     : results;
         } catch (IOException e) {
-            return withoutResults(Files.exists(file), "the plain JVM failed: " + e.getMessage(), "");
+            return withoutResults(Files.exists(file), "the normal JVM failed: " + e.getMessage(), "");
         }
     }
 
@@ -209,7 +209,7 @@ final class NormalRun {
         save(progress, results);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             if (tests.isAlive()) {
-                giveUp(failureIn(tests, "the test has ended its JVM"), progress);
+                giveUp(failureIn(tests, "the test terminated its JVM"), progress);
                 save(progress, results);
             }
         }));
@@ -264,7 +264,7 @@ final class NormalRun {
             }
         }
         if (tests.isAlive()) {
-            timeout = failureIn(tests, "the test has not ended within " + limit.toSeconds() + " s");
+            timeout = failureIn(tests, "the test did not end within " + limit.toSeconds() + " s");
             giveUp(timeout, progress);
         }
     }

@@ -33,7 +33,8 @@ record SuiteProgress(double done, long tests, long interleavings, long failing, 
         int filled = (int) (done * BAR_WIDTH);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nanosLeft);
         return "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] " + Quantity.of(tests, "test") + ", "
-                + Quantity.of(interleavings, "order") + (failing == 0 ? "" : ", " + Quantity.of(failing) + " failing")
+                + Quantity.of(interleavings, "schedule")
+                + (failing == 0 ? "" : ", " + Quantity.of(failing) + " failing")
                 + (nanosLeft <= 0 ? "" : String.format(Locale.ROOT, ", %d:%02d left", seconds / 60, seconds % 60));
     }
 }

@@ -76,7 +76,7 @@ final class TestCounterexample implements Counterexample {
             }
         });
         if (!inTime) {
-            remarks.add("There was no time to minimize and explain this order.");
+            remarks.add("There was no time to minimize and explain this schedule.");
             if (examples.passing == null && files.options().accepts(tally) && !executor.isStopped()) {
                 // Only a test that can pass is accepted, and a time limit must not decide that.
                 lookForPass();
@@ -149,8 +149,8 @@ final class TestCounterexample implements Counterexample {
         Interleaving interleaving = failing.interleaving();
         if (examples.passing != null && interleaving.deviations().isEmpty()
                 && executor.replay(interleaving.withSeed(examples.passing.interleaving().seed()), test).passed(test)) {
-            remarks.add("It passes in the same order with another seed: the result depends on random numbers, or on"
-                    + " the order of a hash table.");
+            remarks.add("It passes in the same schedule with another seed: the result depends on random numbers, or"
+                    + " on hash iteration order.");
         }
         explanation =
                 Narrator.tell(replays, null, interleaving.schedule(test), failing.failures().get(test).violation());

@@ -187,7 +187,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         if (tally.commands() == 0 && !target.needsNoCommands()) {
             clauses.add("clients issued no commands");
         } else if (tally.commands() > 0 && tally.replies() == 0) {
-            clauses.add("answers, because none of " + Quantity.of(tally.commands(), "command") + " was answered");
+            clauses.add("replies, because none of " + Quantity.of(tally.commands(), "command") + " received one");
         }
         selected.stream().filter(invariant -> wasNeverTried(invariant) && !invariant.needs().isEmpty())
                 .map(this::neverChecked).sorted().forEach(clauses::add);

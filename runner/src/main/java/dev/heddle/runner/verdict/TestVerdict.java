@@ -191,7 +191,7 @@ public record TestVerdict(
     public List<String> explanation() {
         List<String> lines = detailsAndReplay();
         if (files != null && files.page != null) {
-            lines.add("look at it: " + files.page);
+            lines.add("report: " + files.page);
         }
         return lines;
     }

@@ -54,7 +54,7 @@ class NormalResultsTest {
         List<TestVerdict> compared = plainly(Map.of("b", Status.PASSED))
                 .compared(new ClassVerdicts.Result(verdicts, Set.of("b"), Map.of(), true));
         assertEquals(List.of(List.of("b")), runs);
-        assertEquals(List.of("a rejected", "b failed"), outcomes(compared));
+        assertEquals(List.of("a unsupported", "b failed"), outcomes(compared));
     }
 
     @Test
@@ -62,7 +62,7 @@ class NormalResultsTest {
         Set<String> all = Set.of("slow", "loops", "unknown");
         List<TestVerdict> verdicts =
                 List.of(verdict("slow", Kind.FAILED), verdict("loops", Kind.FAILED), verdict("unknown", Kind.FAILED));
-        assertEquals(List.of("slow rejected", "loops failed", "unknown failed"),
+        assertEquals(List.of("slow unsupported", "loops failed", "unknown failed"),
                 outcomes(plainly(Map.of("slow", Status.PASSED, "loops", Status.FAILED))
                         .compared(new ClassVerdicts.Result(verdicts, all, overLimit(all), true))));
     }
@@ -76,7 +76,7 @@ class NormalResultsTest {
                         Stream.of(NormalRun.BUSY).filter(any -> selection.includes("leaks")))
                 .collect(Collectors.toMap(test -> test, test -> passed)));
 
-        assertEquals(List.of("leaks failed", "slow rejected"), outcomes(plain.compared(new ClassVerdicts.Result(
+        assertEquals(List.of("leaks failed", "slow unsupported"), outcomes(plain.compared(new ClassVerdicts.Result(
                 List.of(verdict("leaks", Kind.FAILED), verdict("slow", Kind.FAILED)), both, overLimit(both), true))));
     }
 
@@ -121,7 +121,7 @@ class NormalResultsTest {
                 verdict("b", Kind.FAILED).with(Kind.SKIPPED, TestVerdict.Reason.FIXTURE_FAILED));
         ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), SLOW_FIXTURE, true);
 
-        assertEquals(List.of("(fixture) rejected", "a rejected", "b rejected"),
+        assertEquals(List.of("(fixture) unsupported", "a unsupported", "b unsupported"),
                 outcomes(plainly(Map.of("a", Status.PASSED)).compared(run)));
         assertEquals(List.of(List.of("a")), runs);
         assertEquals(verdicts, plainly(Map.of(TestProgress.FIXTURE, Status.FAILED)).compared(run));
@@ -142,7 +142,7 @@ class NormalResultsTest {
                 .map(test -> new TestVerdict("C", test, Kind.FAILED, failedOnce, "why", List.of(), null)).toList();
         ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), SLOW_FIXTURE, true);
 
-        assertEquals(List.of("(fixture) rejected", "a failed"),
+        assertEquals(List.of("(fixture) unsupported", "a failed"),
                 outcomes(plainly(Map.of("a", Status.PASSED)).compared(run)));
     }
 

@@ -154,7 +154,7 @@ class SuiteRunTest {
         assertOutcome(Kind.FAILED, instead.get("failsOutside"));
         assertSays("without Heddle", instead.get("failsOutside"));
         assertSays("expected: <1> but was: <0>", instead.get("failsOutside"));
-        assertSays("the test has ended its JVM", instead.get("exitsOutside"));
+        assertSays("the test terminated its JVM", instead.get("exitsOutside"));
     }
 
     @Test
@@ -189,6 +189,6 @@ class SuiteRunTest {
         TestVerdict verdict = test("Background", 1, RunControl.NONE).get("leavesALoopBehind");
 
         assertOutcome(Kind.FAILED, verdict);
-        assertSays("a thread goes on computing there", verdict);
+        assertSays("a thread keeps computing there", verdict);
     }
 }

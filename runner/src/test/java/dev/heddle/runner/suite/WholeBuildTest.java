@@ -132,8 +132,8 @@ class WholeBuildTest {
         List<TestVerdict> verdicts = List.copyOf(run("Mixed", new InterleavingPlan(1, null, 30, 1)).values());
         String markdown = Files.readString(new RunSummary(verdicts, directory).writeMarkdown(Verdict.PASS));
 
-        assertTrue(notes.toString().contains("the time was used up before 2 concurrent tests ran"), notes::toString);
-        assertTrue(markdown.contains("the time was used up before 2 concurrent tests ran"), markdown);
+        assertTrue(notes.toString().contains("time ran out before 2 concurrent tests ran"), notes::toString);
+        assertTrue(markdown.contains("time ran out before 2 concurrent tests ran"), markdown);
     }
 
     @Test
@@ -303,7 +303,7 @@ class WholeBuildTest {
         TestVerdict verdict = new ClassVerdicts(test, new FailureFiles(options, notes::add), () -> false, expiredNanos)
                 .of(search, executor()).verdicts().get(0);
         assertEquals(Kind.KNOWN, verdict.outcome());
-        assertTrue(verdict.details().contains("There was no time to minimize and explain this order."));
+        assertTrue(verdict.details().contains("There was no time to minimize and explain this schedule."));
     }
 
     @Test
@@ -379,7 +379,7 @@ class WholeBuildTest {
         ClassScheduler.Work first = queue.next(null);
         assertEquals(List.of(), queue.slowWork());
         nanos.set(TimeUnit.SECONDS.toNanos(45));
-        assertEquals(List.of("45 s in one order of " + PACKAGE + "Mixed"), queue.slowWork());
+        assertEquals(List.of("45 s in one schedule of " + PACKAGE + "Mixed"), queue.slowWork());
         queue.next(first);
         assertEquals(List.of(), queue.slowWork());
     }

@@ -47,7 +47,7 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
 
     /** Reports uncontrolled behavior in a target before the run started. */
     private int rejected(UncontrolledBehavior uncontrolled) {
-        output.remark("rejected: " + uncontrolled.what());
+        output.remark("unsupported: " + uncontrolled.what());
         uncontrolled.details().forEach(output::note);
         output.result(
                 output.ended(ExitCode.UNSUPPORTED, uncontrolled.what()).put("rejected",

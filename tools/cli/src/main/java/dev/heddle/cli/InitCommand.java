@@ -41,7 +41,7 @@ final class InitCommand extends Subcommand {
 
     private void writeIfAbsent(Path file, String text) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            output().detail("kept " + file + ", which exists already");
+            output().detail("kept " + file + ", which already exists");
             return;
         }
         try {

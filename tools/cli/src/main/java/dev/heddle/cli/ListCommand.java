@@ -55,7 +55,7 @@ final class ListCommand extends Subcommand {
             optionalInvariants.forEach(id -> lines.add("  invariant " + id + " (only with --invariant " + id + ")"));
             lines.add("  faults on fifo: " + orNone(faults.fifo));
             lines.add(faults.udp == null
-                    ? "  udp: refused (" + udpRefused + ")"
+                    ? "  udp: unsupported (" + udpRefused + ")"
                     : "  faults on udp: " + orNone(faults.udp));
             return lines;
         }

@@ -92,7 +92,7 @@ final class MergeCommand extends Subcommand {
             files.stream().filter(file -> !file.equals(directory) && Files.isSymbolicLink(file)).findFirst()
                     .ifPresent(link -> {
                         throw new UsageException(
-                                link + " is a symbolic link, which no result of Heddle contains; remove it");
+                                link + " is a symbolic link, which Heddle results never contain; remove it");
                     });
             return files.stream().filter(file -> ShardResult.isName(String.valueOf(file.getFileName()))).toList();
         } catch (IOException e) {

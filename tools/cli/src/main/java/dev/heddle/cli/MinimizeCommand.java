@@ -75,7 +75,7 @@ final class MinimizeCommand extends Subcommand {
         int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
         output().paragraph(new MinimizeReport(result).lines());
         if (page != null) {
-            output().detail("see it in " + page);
+            output().detail("report: " + page);
         }
         if (result.replayable()) {
             output().detail("replay it with");

@@ -126,7 +126,7 @@ class ClusterTargetTest {
         Files.writeString(config, "http.port = 8080");
         CliRun run = distribution("fuzz", "cluster", "--config", config.toString());
         assertEquals(ExitCode.USAGE, run.exit());
-        assertTrue(run.err().contains("has no settings of a cluster"), run.err());
+        assertTrue(run.err().contains("has no cluster settings"), run.err());
         CliRun missing = distribution("fuzz", "cluster", "--config", "missing.conf");
         assertTrue(missing.err().contains("cannot read missing.conf: no such file"), missing.err());
         CliRun ofRaft = distribution("fuzz", "raft", "--config", config.toString());

@@ -106,7 +106,7 @@ class DebugCommandTest {
     void uncontrolledBehaviorIsReported() {
         CliRun run = toy("boot\n1\n", "debug", "toy", "--bug", ToyTargets.BLOCKING);
         assertEquals(ExitCode.UNSUPPORTED, run.exit(), run.toString());
-        assertTrue(run.out().contains("rejected: a handler of n2 waited for a lock\n  fix: do not wait"), run.out());
+        assertTrue(run.out().contains("unsupported: a handler of n2 waited for a lock\n  fix: do not wait"), run.out());
         assertEquals(ExitCode.OK, toy("boot\n1\nback\n", "debug", "toy", "--bug", ToyTargets.BLOCKING).exit());
     }
 

@@ -259,7 +259,7 @@ class FuzzCommandTest {
         assertTrue(run.out().contains("\nnot checked: clients issued no commands"), run.out());
         Map<?, ?> json = fuzz("--executions", "20", "--json").json();
         String first = (String) ((List<?>) json.get("unchecked")).get(0);
-        assertTrue(first.matches("answers, because none of [0-9,]+ commands was answered"), first);
+        assertTrue(first.matches("replies, because none of [0-9,]+ commands received one"), first);
     }
 
     @Test

@@ -140,7 +140,7 @@ class FuzzFailuresTest {
         Path directory = out.resolve("toy-odd-one-out-7");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         assertTrue(run.out().contains("\nminimized to "), run.out());
-        assertTrue(run.out().contains("No explanation was found: a replay has failed"), run.out());
+        assertTrue(run.out().contains("No explanation was found: a replay failed"), run.out());
         assertTrue(Files.exists(directory.resolve("minimized.trace")));
         assertTrue(Files.exists(directory.resolve("minimized.schedule")));
         assertTrue(Files.exists(directory.resolve("summary.json")));

@@ -58,7 +58,7 @@ class InitCommandTest {
         assertRefused(null, "there is no pom.xml");
         write("build.sbt", "lazy val web = (project in file(\"shop-web\"))");
         Files.createDirectories(project.resolve("src/main/resources/directory.java"));
-        assertRefused(null, "no top-level class");
+        assertRefused(null, "no top-level Java or Scala class");
         write("src/main/scala/A.scala", "package shop\nobject A extends App");
         write("shop-web/src/main/scala/B.scala", "package shop\nobject B extends App");
         assertRefused(null, "there are several main classes: shop.A, shop.B");

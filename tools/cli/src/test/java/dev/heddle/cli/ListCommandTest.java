@@ -63,7 +63,7 @@ class ListCommandTest {
         Catalog catalog = new Catalog(Map.of("picky", () -> picky));
         CliRun run = CliRun.with(catalog, ToyMain.freshJvm(), "list");
         assertEquals(ExitCode.OK, run.exit(), run.toString());
-        assertTrue(run.out().contains("\n  udp: refused (needs order)\n"), run.out());
+        assertTrue(run.out().contains("\n  udp: unsupported (needs order)\n"), run.out());
         Map<?, ?> json = CliRun.with(catalog, ToyMain.freshJvm(), "list", "--json").json();
         assertEquals("needs order", ((Map<?, ?>) ((List<?>) json.get("targets")).get(0)).get("udpRefused"));
     }

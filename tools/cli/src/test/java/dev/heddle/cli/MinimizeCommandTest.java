@@ -79,7 +79,7 @@ class MinimizeCommandTest {
         assertEquals(List.of(), trace.lines().filter(line -> line.endsWith(" ")).toList(), "nothing follows on a line");
         assertTrue(trace.contains("# fair-share violated by "), trace);
         Path page = out.resolve("toy-greedy-45-7/report.html");
-        assertTrue(run.out().contains("see it in " + page + "\n"), run.out());
+        assertTrue(run.out().contains("report: " + page + "\n"), run.out());
         assertTrue(Files.readString(page).contains("\"name\":\"minimized\""), "the minimized schedule is shown");
     }
 

@@ -98,7 +98,7 @@ class ScenarioSummaryTest {
     void showsWhyTheSearchEnded() throws IOException {
         Path run = run(out, "toy-blocking-1", "--bug", ToyTargets.BLOCKING, "--keep-going", "--executions", "50");
         String html = Files.readString(run.resolve("index.html"));
-        assertTrue(html.contains("rejected</span> <b>toy</b>"), html);
+        assertTrue(html.contains("unsupported</span> <b>toy</b>"), html);
         assertTrue(html.contains("waited for a lock"), html);
         assertTrue(html.contains("<a href=\"found.schedule\">"), html);
         assertFalse(html.contains("No violation"), html);

@@ -55,7 +55,7 @@ class SignaturesTest {
     @Test
     void aFaultThatHasNothingToActOnIsNotExercised() {
         CliRun run = CliRun.fuzzCase("BusyStart", directory, "--executions 20");
-        assertTrue(run.out().matches("(?s).*; pause in .* switched on, but without effect: storage, service;.*"),
+        assertTrue(run.out().matches("(?s).*; pause in .* enabled, but had no effect: storage, service;.*"),
                 run.toString());
     }
 

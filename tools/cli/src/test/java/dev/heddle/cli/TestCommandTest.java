@@ -141,7 +141,7 @@ class TestCommandTest {
         CliRun refused = test("PartlyUnsupported", "--executions", "1");
         assertEquals(ExitCode.UNSUPPORTED, refused.exit(), refused.toString());
         assertTrue(refused.err().contains("use --accept-unsupported"), refused.toString());
-        assertTrue(Files.readString(out.resolve("summary.md")).contains("**no pass**: 1 test is unsupported"));
+        assertTrue(Files.readString(out.resolve("summary.md")).contains("**not passed**: 1 test is unsupported"));
         assertEquals(ExitCode.OK,
                 CliRun.toy("merge", out.toString(), "--out", out.toString(), "--accept-unsupported").exit());
 

@@ -43,7 +43,7 @@ public final class TerminalConsole implements Screen, AutoCloseable {
         LineReader reader = reader(interpreter);
         boolean goesOn = true;
         while (goesOn) {
-            String prompt = styled(AttributedStyle.BOLD, "heddle " + interpreter.place() + "> ");
+            String prompt = styled(AttributedStyle.BOLD, "heddle " + interpreter.position() + "> ");
             try {
                 goesOn = interpreter.execute(reader.readLine(prompt));
             } catch (DebuggerException mistake) {

@@ -40,7 +40,7 @@ public final class DistributionOptions {
                     + " (default: 127.0.0.1, which other machines cannot reach).")
     private String address = "127.0.0.1";
 
-    @Option(names = "--merged", hidden = true, description = "The results of all parts.")
+    @Option(names = "--merged", hidden = true, description = "The results of all shards.")
     private List<Path> merged = new ArrayList<>();
 
     @Spec(Spec.Target.MIXEE)

@@ -76,7 +76,7 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
 
     private static MainClass choose(List<MainClass> all, String wanted) {
         if (all.isEmpty()) {
-            throw new UsageException("no top-level class of Java or Scala below src/main has a main method; to check a"
+            throw new UsageException("no top-level Java or Scala class under src/main has a main method; to check a"
                     + " library, run its tests (see " + Launch.commandLine(List.of("test", "--help")) + ")");
         }
         List<MainClass> named =

@@ -94,7 +94,7 @@ record ClusterSettings(String text, List<String> notCovered) {
         // The test cluster never contacts a real server, so neither a search nor a replay needs the secrets.
         String settings = accepted(config).map(Secrets::mask).collect(Collectors.joining(","));
         if (settings.isEmpty()) {
-            throw new UsageException("--config " + file + " has no settings of a cluster (akka.cluster or"
+            throw new UsageException("--config " + file + " has no cluster settings (akka.cluster or"
                     + " pekko.cluster); give the application.conf that your nodes start with");
         }
         if (settings.contains("split-brain-resolver.") && !settings.contains("downing-provider-class=")) {

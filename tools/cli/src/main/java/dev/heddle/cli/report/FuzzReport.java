@@ -129,7 +129,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .forEach(failing -> lines.addAll(minimizedLines(failing)));
         lines.addAll(causes());
         if (result.report() != null) {
-            lines.add("see it in " + text(result.report()));
+            lines.add("report: " + text(result.report()));
         }
         return lines;
     }
@@ -142,7 +142,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return result.failures().stream()
                 .filter(failing -> failing.error() == null)
                 .map(failing -> failing.rejection() != null
-                        ? "rejected: " + failing.rejection()
+                        ? "unsupported: " + failing.rejection()
                         : failing.violation().headline())
                 .toList();
     }
@@ -189,7 +189,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     public static List<String> lines(ScenarioFailure failing) {
         List<String> lines = new ArrayList<>();
         if (failing.uncontrolled() != null) {
-            lines.add("rejected: " + failing.uncontrolled().what());
+            lines.add("unsupported: " + failing.uncontrolled().what());
             lines.addAll(failing.uncontrolled().details());
             lines.add(location(failing));
             return lines;
