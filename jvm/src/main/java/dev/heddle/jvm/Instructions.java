@@ -152,7 +152,7 @@ public final class Instructions {
         }
         if (thread != null && StepNotes.current() != null
                 && Frames.site(thread.process::isApplication).callee().equals("caught")) {
-            StepNotes.note(Note.Kind.ACTION, () -> Clause.of("runs into %s", SimulatedJvm.withoutEffect(
+            StepNotes.note(Note.Kind.ACTION, () -> Clause.of("encounters %s", SimulatedJvm.withoutEffect(
                     () -> StableText.of(thrown) + CauseChain.causes(thrown, StableText::of))));
         }
     }

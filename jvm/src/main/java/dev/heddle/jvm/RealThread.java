@@ -22,7 +22,7 @@ final class RealThread implements ExecutionThreads.Waiter {
 
     private static final long OWNER = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
     /** The owner of the locks that idle workers hold. The next worker on the same real thread must not own them. */
-    private static final Thread IDLE_WORKER = new Thread(null, null, "an idle thread of a pool", 0, false);
+    private static final Thread IDLE_WORKER = new Thread(null, null, "an idle pool thread", 0, false);
 
     private final SimulatedThread simulated;
     private boolean borrowed;

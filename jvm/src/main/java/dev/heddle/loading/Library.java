@@ -101,7 +101,7 @@ enum Library {
     Optional<String> remark(ClassPath classPath) {
         String version = version(classPath);
         return Optional.of(title + " " + version + " is newer than " + newest + ", the last version that Heddle is"
-                + " tested with; all interceptions fit it").filter(remark -> isNewer(version));
+                + " tested with; all interceptions match").filter(remark -> isNewer(version));
     }
 
     private boolean isNewer(String version) {

@@ -154,7 +154,7 @@ class RefusalTest {
 
     @Test
     void servicesOfTheRealMachine() {
-        String what = "used a service of the JDK that needs the real machine";
+        String what = "used a JDK service that needs the real machine";
         assertDenied(what, UnsupportedOperationException.class, () -> VirtualMachine.list());
         assertDenied(what, UnsupportedOperationException.class, () -> SctpChannel.open());
         assertDenied("used RMI", RemoteException.class, () -> LocateRegistry.createRegistry(0));

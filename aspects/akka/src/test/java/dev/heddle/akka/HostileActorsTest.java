@@ -107,13 +107,13 @@ class HostileActorsTest {
             a million clients                             0
             two billion commands                          0
             a recovery phase of 1000 years                2   recoversWithin must lie between 0 and 2^31 ms, was PT87600
-            a share of 5                                  2   the settle share must be above 0 and at most 1, was 5.0
+            a share of 5                                  2   the settle fraction must be above 0 and at most 1, was 5.0
             a negative weight                             2   the weight of crash must be 0 or more, was -1.0
             a weight that is no number                    2   the weight of crash must be 0 or more, was NaN
             a negative clock skew                         2   the maximum clock skew must be between 0 and 1 day, was PT
             a configuration that cannot be read           2   Akka's configuration cannot be read: String: 1: expecting
             a dispatcher with threads                     0
-            a process ends at once                        2   the application on n2 has ended at once; start its actor s
+            a process ends at once                        2   the application on n2 exited right away; start its actor s
             a process ends after its work                 0
             a node is null                                2   a node of the scenario is null; create it before Scenario.
             a node has a line break                       2   invalid node name 'a b'; use letters, digits, '.', '_' and

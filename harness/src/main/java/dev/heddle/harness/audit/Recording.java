@@ -80,7 +80,7 @@ public final class Recording {
             failure = failure == null ? outcome : failure;
             lines.accept("ended " + (outcome instanceof Outcome.Diverged d
                     ? "diverged at event " + d.divergence().event()
-                    : "rejected: " + ((Outcome.Unsupported) outcome).uncontrolled().what()));
+                    : "unsupported: " + ((Outcome.Unsupported) outcome).uncontrolled().what()));
         }
     }
 }

@@ -31,7 +31,8 @@ public record Caveats(Set<Remark> remarks) {
                 Stream.of(Topic.SUBSTITUTED, Topic.REPLACED).flatMap(topic -> topic.textsIn(remarks).stream()).toList();
         List<String> outside = Stream.of(
                 clause("Heddle replaced %s", replaced, named),
-                clause("Heddle refused when the application %s", Topic.REFUSED.textsIn(remarks), Integer.MAX_VALUE))
+                clause("Heddle blocked a call when the application %s",
+                        Topic.REFUSED.textsIn(remarks), Integer.MAX_VALUE))
                 .filter(clause -> !clause.isEmpty()).toList();
         List<String> unseen = new ArrayList<>(Topic.SOUGHT.textsIn(remarks));
         unseen.removeAll(Topic.SEEN.textsIn(remarks));

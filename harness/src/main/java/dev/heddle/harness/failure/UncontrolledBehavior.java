@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public record UncontrolledBehavior(Clause action, String remedy, Throwable culprit, boolean exceedsLimit) {
     /** The marker that identifies the exception from a blocked call, even if a library has wrapped its message. */
-    public static final String REFUSED = "(refused by Heddle)";
+    public static final String REFUSED = "(blocked by Heddle)";
 
     private static final int MAX_LINES = 200;
 

@@ -121,7 +121,7 @@ record ServiceFault(String node, int call) implements NodeAction {
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return "of the next requests and answers between " + node + " and a database or service, number " + call
+        return "of the next requests and replies between " + node + " and a database or service, number " + call
                 + " is lost";
     }
 

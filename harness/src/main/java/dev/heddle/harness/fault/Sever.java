@@ -50,7 +50,7 @@ public record Sever(String from, String to) implements LinkAction {
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return "the link " + from + " -> " + to + " is cut for good";
+        return "the link " + from + " -> " + to + " is cut permanently";
     }
 
     @Override

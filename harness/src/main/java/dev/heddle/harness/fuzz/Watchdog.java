@@ -156,7 +156,7 @@ public final class Watchdog {
     /** Reports a limit of Heddle. A thread that needs a simulated lock is suspended before it can block. */
     private UncontrolledBehavior blockedOnRealLock() {
         return new UncontrolledBehavior(
-                "a thread needs a lock of the JDK that a waiting thread holds, and that Heddle does not simulate",
+                "a thread needs a JDK lock that a waiting thread holds, and that Heddle does not simulate",
                 "guard the shared object, such as a PrintWriter or a Vector, with a separate lock",
                 new UncontrolledBehavior.HangingThread(thread));
     }

@@ -22,11 +22,11 @@ public enum Impairment {
     DISCONNECT(Unit.NONE, "all connections from %s to %s are reset"),
 
     HANG(Unit.MILLIS, "requests from %s to %s are accepted but never read, for %s"),
-    STALL_REPLY(Unit.BYTES, "the next reply from %s to %s stops for good after %s"),
+    STALL_REPLY(Unit.BYTES, "the next reply from %s to %s stops permanently after %s"),
 
     LOSE_CONNECT(Unit.NONE, "the next attempt of %s to connect to %s is never answered"),
     LOSE_CLOSE(Unit.NONE, "the next close or reset from %s to %s is lost, so the connection stays half open"),
-    BLACK_HOLE(Unit.NONE, "the connection of the next write from %s to %s loses all packets for good"),
+    BLACK_HOLE(Unit.NONE, "the connection of the next write from %s to %s loses all packets permanently"),
     FORGET_IDLE(Unit.NONE, "a middlebox forgets the idle connections from %s to %s, and drops their packets"),
 
     ERROR_BEFORE(Unit.STATUS, "the next request from %s to %s has no effect, and gets the status %s"),

@@ -33,7 +33,7 @@ class EventWordsTest {
         "corrupt n1 -> n2 Vote #1 variant 2; 'Vote from n1 to n2 is corrupted, variant 2'",
         "partition n1 n2 | n3; 'network partition: n1, n2 / n3'",
         "cut n1 -> n2; the link n1 -> n2 is cut",
-        "sever n1 -> n2; the link n1 -> n2 is cut for good",
+        "sever n1 -> n2; the link n1 -> n2 is cut permanently",
         "heal n1 -> n2; the link n1 -> n2 is healed",
         "heal all; all cut links are healed",
         "reset n1 -> n2; the connection from n1 to n2 is reset",

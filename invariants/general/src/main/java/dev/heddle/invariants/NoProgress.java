@@ -87,7 +87,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
             int waiting = answered.nextClearBit(0);
             if (probed && !probeAnswered) {
                 return Violation.of(ID, List.of(), Clause.of(
-                        "after faults have stopped, no node answers as promised to %s%s", lastProbe.text(),
+                        "after faults have stopped, no node replies as promised to %s%s", lastProbe.text(),
                         refusal == null ? "" : Clause.of("; the last reply is %s", Text.line(refusal))));
             } else if (probed && !despiteProbe || !cluster.faultFree() || waiting >= operations.size()) {
                 return null;

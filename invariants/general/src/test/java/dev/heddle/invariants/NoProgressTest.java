@@ -77,7 +77,7 @@ class NoProgressTest {
         asked(2, "c0");
         told(1, "c0", "no leader");
         told(0, "c1", "ok");
-        assertUnmet(List.of(), "after faults have stopped, no node answers as promised to put 2");
+        assertUnmet(List.of(), "after faults have stopped, no node replies as promised to put 2");
         told(2, "c0", "ok");
         settled();
     }
@@ -91,7 +91,7 @@ class NoProgressTest {
         monitor.nextRound(cluster);
         asked(2, "c0");
         told(1, "c0", "ok");
-        assertUnmet(List.of(), "after faults have stopped, no node answers as promised to put 2");
+        assertUnmet(List.of(), "after faults have stopped, no node replies as promised to put 2");
         told(2, "c0", "ok");
         settled();
     }

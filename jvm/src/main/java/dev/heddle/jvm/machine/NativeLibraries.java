@@ -75,7 +75,7 @@ public final class NativeLibraries {
         if (Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip)
                 .noneMatch(name -> !name.isEmpty() && file.contains(name))) {
             throw new UnsatisfiedLinkError(Carrier.deny("loaded native code",
-                    "configure the library to use its implementation in Java; if it only computes, add a part of the"
+                    "configure the library to use its Java implementation; if it only computes, add a part of the"
                             + " name " + file + " to the system property " + ALLOWED));
         }
     }

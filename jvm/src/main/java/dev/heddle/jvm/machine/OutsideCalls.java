@@ -84,7 +84,7 @@ public final class OutsideCalls {
     public static void beforeNativeService() {
         if (ThreadCalls.runsNode()) {
             throw new UnsupportedOperationException(
-                    Carrier.deny("used a service of the JDK that needs the real machine",
+                    Carrier.deny("used a JDK service that needs the real machine",
                             "switch off this feature of the application; see docs/boundary.md"));
         }
     }

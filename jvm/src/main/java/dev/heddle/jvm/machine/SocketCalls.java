@@ -105,7 +105,7 @@ public final class SocketCalls {
         } else if (lookup.failed()) {
             throw new UnknownHostException(host + ": Temporary failure in name resolution");
         } else if (process.hasPeers() && ThreadCalls.runsNode()) {
-            process.expectPeer("looked up the host " + host + ", which is no node and no simulated service",
+            process.expectPeer("looked up the host " + host + ", which is not a node or a simulated service",
                     () -> hosts.resolve(host) != null);
         }
         throw new UnknownHostException(host + ": no simulated node or service has this name");

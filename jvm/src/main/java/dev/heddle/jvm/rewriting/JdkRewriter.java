@@ -225,8 +225,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
 
     /** Returns the exception for a member that Heddle needs and this JDK does not have. */
     public static IllegalStateException lacks(String member) {
-        return new IllegalStateException("Heddle does not fit Java " + Runtime.version() + ", which has no " + member
-                + "; use an older JDK, from 17 on");
+        return new IllegalStateException("Heddle does not support Java " + Runtime.version() + ", which has no "
+                + member + "; use an older JDK, from 17 on");
     }
 
     /** Loads a JDK class, if this version has it, so that a missing member is noticed immediately. */

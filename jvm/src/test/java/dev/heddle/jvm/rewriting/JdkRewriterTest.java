@@ -59,7 +59,7 @@ class JdkRewriterTest {
     }
 
     private static void assertLacks(String member, Class<?> intercepting) {
-        assertEquals("Heddle does not fit Java " + Runtime.version() + ", which has no " + member
+        assertEquals("Heddle does not support Java " + Runtime.version() + ", which has no " + member
                 + "; use an older JDK, from 17 on",
                 assertThrows(IllegalStateException.class, () -> install(intercepting)).getMessage());
     }

@@ -70,9 +70,9 @@ public final class Narrator {
                     ? new Narrator(replays, schedule, end, execution).explanation(withoutBugs)
                     : Explanation.untold(violation, "the violation does not occur while the steps are recorded");
         } catch (CancellationException cutShort) {
-            return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time for it is up"));
+            return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
         } catch (RuntimeException | VirtualMachineError failed) {
-            return Explanation.untold(violation, "explaining has failed with " + failed);
+            return Explanation.untold(violation, "the analysis failed with " + failed);
         }
     }
 

@@ -111,7 +111,7 @@ final class StepEffects {
         }
         StepRecord record = execution.step(step);
         record.output().replies().stream().filter(reply -> !execution.isOfClient(step))
-                .map(reply -> Clause.of("answers %s with %s", reply.client(), reply.text()))
+                .map(reply -> Clause.of("replies to %s with %s", reply.client(), reply.text()))
                 .forEach(reply -> effects.add(plain(Kind.CHANGE, reply)));
         Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(new Note(Kind.LOSS,
                 Clause.of("throws %s", step != end ? thrown.exception()

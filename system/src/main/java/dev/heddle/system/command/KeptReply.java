@@ -118,7 +118,7 @@ public abstract sealed class KeptReply {
                 }
                 return type.cast(copy == null ? original : copy);
             } catch (IllegalArgumentException | ClassCastException e) {
-                throw noCopy("the application has changed since", "answer with an immutable copy");
+                throw noCopy("the application has changed since", "reply with an immutable copy");
             }
         }
     }
@@ -136,7 +136,7 @@ public abstract sealed class KeptReply {
         @Override
         public <T> T as(Class<T> type) {
             throw noCopy("has another classpath",
-                    "use answers that are the same in all versions, such as strings or HTTP");
+                    "use replies that are the same in all versions, such as strings or HTTP");
         }
     }
 }

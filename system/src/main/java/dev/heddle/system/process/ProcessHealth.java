@@ -173,7 +173,7 @@ final class ProcessHealth {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
                     + "; check its seed nodes and the name of its actor system");
         } else if (trouble == null && waitsForEver()) {
-            return Optional.of("its main method waits for ever, and nothing shows that it works; see where it waits, or"
+            return Optional.of("its main method waits forever, and nothing shows that it works; see where it waits, or"
                     + " add a client or a property");
         }
         return trouble == null || trouble.afterFault || isObserved() ? Optional.empty()

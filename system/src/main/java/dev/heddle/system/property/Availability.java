@@ -183,7 +183,7 @@ record Availability(Definition scenario, Duration limit,
                 return Clause.of("a session of %s does not succeed in the end; %s", cluster.name(command.node()),
                         error == null ? Clause.of("it still waits") : Clause.of("its result is %s", error));
             }
-            return error == null ? Clause.of("no node answers %s in the end", command.text())
+            return error == null ? Clause.of("no node replies to %s in the end", command.text())
                     : Clause.of("no node serves %s in the end; the last reply is %s", command.text(), error);
         }
     }

@@ -159,7 +159,7 @@ public final class ReadStates implements States {
             }
         }
         List<T> lazy = lazily(type, found);
-        return noted(new Subjects.Subject("actor", type), copies ? lazy : new ArrayList<>(lazy), true);
+        return noted(new Subjects.Subject("an actor", type), copies ? lazy : new ArrayList<>(lazy), true);
     }
 
     private void readNamed(ReadValue identity, Object value) {
@@ -318,7 +318,7 @@ public final class ReadStates implements States {
             }
         }
         read.put(CLIENTS, replies);
-        return noted(new Subjects.Subject("answer", type), Collections.unmodifiableList(replies), answered);
+        return noted(new Subjects.Subject("a reply", type), Collections.unmodifiableList(replies), answered);
     }
 
     /** Returns the violation of a property, with the values that were read. */

@@ -23,7 +23,7 @@ final class Subjects {
     private final Set<Subject> guarded = new HashSet<>();
     private boolean pretending;
 
-    /** @param noun {@code actor} or {@code reply} */
+    /** @param noun {@code an actor} or {@code a reply} */
     record Subject(String noun, Class<?> type) {}
 
     Subjects(String property) {
@@ -44,7 +44,7 @@ final class Subjects {
         if (before == null || any && !before) {
             seen.put(subject, any);
             cluster.remark(new Remark(any ? Remark.Topic.SEEN : Remark.Topic.SOUGHT, property,
-                    property + " never saw an " + subject.noun + " of the class "
+                    property + " never saw " + subject.noun + " of the class "
                             + subject.type.getName().replaceAll(".*\\.", "").replace('$', '.')));
         }
         return any || !absenceCounts ? found : new Absent<>(subject);

@@ -40,7 +40,7 @@ class EarnedPassTest {
             failsInAFuture            | 2 | no key in a future that nobody read
             failsInAnExecutor         | 2 | no key in a future that nobody read
             failsInAForkJoinTask      | 2 | no key in a future that nobody read
-            waitsForEver              | 2 | its main method waits for ever
+            waitsForEver              | 2 | its main method waits forever
             joinsAFailedForkJoinTask  | 0 | no violation
             handlesAFailedFuture      | 0 | no violation
             handlesAFailedTask        | 0 | no violation

@@ -87,7 +87,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
         Matcher parts = ADDRESS.matcher(text.strip());
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "invalid address of a broker: '" + text + "'; write a host name and a port, as in kafka:9092");
+                    "invalid broker address: '" + text + "'; write a host name and a port, as in kafka:9092");
         }
         return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
     }
@@ -263,7 +263,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     public List<KafkaRecord> acknowledged(String topic) {
         if (tls) {
             throw HookError.wrong("a property", "reads the acknowledged records of " + topic
-                    + ", which TLS hides; remove tls(), or compare the topic with the application's answers");
+                    + ", which TLS hides; remove tls(), or compare the topic with the application's replies");
         }
         return ReadStates.queried(Clause.of("the acknowledged part of %s", topic), running().acknowledged(topic));
     }

@@ -84,7 +84,7 @@ final class KafkaImage implements ContainerImage {
             // The first use downloads Kafka, which must not count as a hanging test.
             return SimulatedJvm.outside(() -> Watchdog.excusing(() -> Kafka.withOwnJar(Kafka.fromMaven())));
         } catch (IllegalArgumentException e) {
-            throw Carrier.refusal("started a container of Kafka, whose jars are missing", e.getMessage());
+            throw Carrier.refusal("started a Kafka container, whose jars are missing", e.getMessage());
         }
     }
 }
