@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A scenario whose nodes are top-level actors of one actor system. Created by {@link Scenario#of}. */
 public final class ActorScenario extends ScenarioBuilder<ActorScenario> {
-    /** A property that can be checked if the nodes are actors. Every {@link Property} is one. */
+    /** A property that can be checked if the nodes are actors. Every {@link Property} qualifies. */
     public interface ActorProperty {}
 
     ActorScenario(List<? extends NodeSpec<?>> nodes) {
@@ -13,8 +13,8 @@ public final class ActorScenario extends ScenarioBuilder<ActorScenario> {
     }
 
     /**
-     * Lets messages take any time and timers fire at any time, for a protocol that must be right even then. By default,
-     * messages take the latencies of a network and timers fire when they are due.
+     * Lets messages take arbitrarily long and timers fire at any time, for a protocol that must be correct even then.
+     * By default, messages have network latencies and timers fire when they are due.
      */
     public ActorScenario asynchronous() {
         spec.asynchronous = true;
@@ -26,7 +26,7 @@ public final class ActorScenario extends ScenarioBuilder<ActorScenario> {
         return check(Arrays.copyOf(properties, properties.length, Property[].class));
     }
 
-    /** Adds properties that are checked only if the user selects them, some of which need actors. */
+    /** Adds properties that are checked only if the user selects them. Some of them need actors. */
     public ActorScenario checkOnRequest(ActorProperty... properties) {
         return checkOnRequest(Arrays.copyOf(properties, properties.length, Property[].class));
     }

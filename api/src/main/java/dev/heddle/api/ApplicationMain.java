@@ -13,7 +13,7 @@ public interface ApplicationMain {
         void run(int node) throws Exception;
     }
 
-    /** A {@code main} method itself, as in {@code ShopApplication::main}. */
+    /** A direct reference to a {@code main} method, as in {@code ShopApplication::main}. */
     @FunctionalInterface
     interface WithArguments {
         /** Starts the application with the arguments of its process. */

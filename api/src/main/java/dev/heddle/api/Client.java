@@ -3,6 +3,6 @@ package dev.heddle.api;
 /** A client, as the receiver of replies. {@code Actors.ref} and {@code Actors.typedRef} turn it into an actor. */
 public interface Client {
 
-    /** Returns the client's address as a reference of an actor library, such as an {@code ActorRef}. */
+    /** Returns the client's address as an actor library's reference type, such as an {@code ActorRef}. */
     <R> R address(Class<R> type);
 }

@@ -6,7 +6,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that clients send. Each command is a string in schedules and a message to an actor. */
+/** The commands that clients send. Each command is a string in schedules and a message when sent to an actor. */
 public interface Commands {
     /** A function that creates a command, for {@link Scenario#clientsSend}. */
     @FunctionalInterface
@@ -28,7 +28,7 @@ public interface Commands {
      */
     Object message(String text, Client client);
 
-    /** Returns true if clients send commands to a node; by default to every node. */
+    /** Returns true if clients send commands to the given node. By default, they send to every node. */
     default boolean addresses(String node) {
         return true;
     }
@@ -39,23 +39,24 @@ public interface Commands {
     }
 
     /**
-     * Returns the path of the receiving actor, relative to the node's actor. By default empty, for the node's actor.
+     * Returns the path of the receiving actor, relative to the node's actor. Defaults to an empty path, meaning the
+     * node's actor itself.
      */
     default String receiver(String text) {
         return "";
     }
 
     /**
-     * Returns an id for the command's operation, or null if every command is a new operation. Commands of one client
-     * with equal ids, such as retries, count as one operation.
+     * Returns an id for the command's operation, or null if every command is a new operation. Commands from the same
+     * client with equal ids, such as retries, count as one operation.
      */
     default @Nullable String operation(String text) {
         return null;
     }
 
     /**
-     * Returns the text of a command that a healthy system always answers, or null if there is none. At the recovery
-     * phase of an execution ({@link Scenario#recoversWithin}), it is sent to one node after the other while nothing
+     * Returns the text of a command that a healthy system always answers, or null if there is none. During the recovery
+     * phase of an execution ({@link Scenario#recoversWithin}), it is sent to each node in turn while nothing
      * else is pending.
      *
      * @param count the number of probes already sent
@@ -65,7 +66,7 @@ public interface Commands {
     }
 
     /**
-     * Returns the text of a reply in the clients' history. By default it is made like the text of a message in
+     * Returns the text of a reply in the clients' history. By default it is formatted like a message in
      * schedules.
      */
     default String response(Object message) {
@@ -73,10 +74,10 @@ public interface Commands {
     }
 
     /**
-     * Returns true if a client should send its next commands to the node that gave this reply, as it would to a
+     * Returns true if a client should send its next commands to the node that sent this reply, as it would to a
      * leader. False by default.
      *
-     * @param reply the text made by {@link #response}
+     * @param reply the text returned by {@link #response}
      */
     default boolean serves(String reply) {
         return false;

@@ -13,10 +13,10 @@ public final class Corruptions {
     private Corruptions() {}
 
     /**
-     * Returns copies of a record with one component changed, in the order of declaration: each {@code int} and {@code
-     * long} plus and minus one, each {@code boolean} negated, each string with another first character, and each record
-     * changed in the same way. Copies that the constructor rejects are left out. If the message is not a record, the
-     * list is empty.
+     * Returns copies of a record with one component changed, in declaration order: each {@code int} and {@code
+     * long} plus and minus one, each {@code boolean} negated, each string with a different first character, and each
+     * record changed in the same way. Copies that the constructor rejects are left out. If the message is not a record,
+     * the list is empty.
      */
     public static List<Object> ofRecord(Object message) {
         if (message == null || !message.getClass().isRecord()) {

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A mark for the parts of the API that may change in any release. The rest of the API is stable: each release is
- * checked to be compatible with the one before it.
+ * A marker for the parts of the API that may change in any release. The rest of the API is stable: each release is
+ * checked for compatibility with the previous one.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake for the client of an external service. Each call reaches the fake at once, and a result that is a
- * {@code CompletionStage} or a Scala {@code Future} arrives later, as a separate event. With the fault {@code service},
- * that result may fail although the call took effect. Created by {@link Scenario#fake}.
+ * A fake client for an external service. Each call reaches the fake immediately, and a result that is a
+ * {@code CompletionStage} or a Scala {@code Future} arrives later, as a separate event. With the {@code service} fault,
+ * that result may fail even though the call took effect. Created by {@link Scenario#fake}.
  *
  * @param <T> the interface through which actors call the service
  */
@@ -42,7 +42,7 @@ public final class Fake<T> implements Service.Embedded<T> {
         instance = null;
     }
 
-    /** Returns the fake of the current execution. */
+    /** Returns the fake for the current execution. */
     @Override
     public T state() {
         if (instance == null) {

@@ -19,8 +19,8 @@ public enum Fault {
     /** A node is asked to shut down, as by {@code SIGTERM}, and restarts. Needs processes. */
     SHUTDOWN,
     /**
-     * The nodes restart with a new version one after another, and sometimes with the old one again, unless
-     * {@code weight(EventKind.ROLL_BACK, 0)} is set. {@link ProcessScenario#upgradesFrom} switches it on.
+     * The nodes restart with a new version one after another, and sometimes roll back to the old one, unless
+     * {@code weight(EventKind.ROLL_BACK, 0)} is set. {@link ProcessScenario#upgradesFrom} enables this fault.
      */
     UPGRADE,
     /** A node does nothing for up to a minute, as in a long garbage collection. Needs simulated time. */
@@ -29,15 +29,15 @@ public enum Fault {
     SCALE_OUT,
     /** Links between nodes are cut, one way or both, and healed later. */
     PARTITION,
-    /** A link is cut for good. A majority of the nodes stays connected. */
+    /** A link is cut permanently. A majority of the nodes stays connected. */
     SEVER,
-    /** A connection is reset, which loses the messages in flight. A TCP connection may also be idle. */
+    /** A connection is reset, which loses the messages in flight. Idle TCP connections can also be reset. */
     RESET,
-    /** One message takes up to a minute longer. Needs simulated time. */
+    /** One message is delayed by up to a minute. Needs simulated time. */
     DELAY,
     /** One message is lost. Real connections do not do this; see {@link #RESET}. */
     DROP,
-    /** One message arrives twice, as on the network {@code udp}. */
+    /** One message arrives twice, as on the {@code udp} network. */
     DUPLICATE,
     /** One message is changed; see {@link Scenario#corruptions}. */
     CORRUPT,
@@ -52,22 +52,24 @@ public enum Fault {
     SKEW,
     /** A call to a {@link Service} or to the journal fails, perhaps after it has taken effect. */
     SERVICE,
-    /** A call to a {@link Service} or to the journal takes up to a minute longer, and succeeds. */
+    /** A call to a {@link Service} or to the journal is delayed by up to a minute, but succeeds. */
     SLOW_SERVICE,
-    /** PostgreSQL rejects new connections for up to a minute, because other clients have taken all of them. */
+    /**
+     * PostgreSQL rejects new connections for up to a minute, because other clients have used up the connection limit.
+     */
     TOO_MANY_CONNECTIONS,
-    /** A peer accepts a request and never answers, stops reading, or stops in the middle of a reply. */
+    /** A peer accepts a request and never responds, stops reading, or stops in the middle of a reply. */
     HANG,
     /**
-     * A connection loses all packets for good, and neither end is told: a connect is never answered, a close is lost,
-     * or a middlebox forgets an idle connection. New connections work.
+     * A connection permanently drops all packets, and neither end is notified: a connection attempt gets no response, a
+     * close is lost, or a middlebox forgets an idle connection. New connections work.
      */
     HALF_OPEN,
-    /** An {@code HttpService} answers 429 or 503, before or after the request has taken effect. */
+    /** An {@code HttpService} responds with 429 or 503, before or after the request has taken effect. */
     HTTP_ERROR,
-    /** A node has a new IP address after a restart. Needs {@link #CRASH} or {@link #SHUTDOWN}. */
+    /** A node gets a new IP address after a restart. Needs {@link #CRASH} or {@link #SHUTDOWN}. */
     NEW_ADDRESS,
-    /** For up to a minute, a node's DNS lookups fail, are slow, or return former addresses. */
+    /** For up to a minute, a node's DNS lookups fail, are slow, or return stale addresses. */
     DNS;
 
     /** Returns the faults that every distributed system should tolerate on the network that the user has chosen. */

@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response of an HTTP server.
+ * An HTTP response.
  *
  * @param status the status code, such as 200
  * @param body the body as text
- * @param headers the values by name, whose case is ignored; empty for the reply to a command
+ * @param headers the header values by case-insensitive name; empty for the reply to a command
  */
 public record HttpReply(int status, String body, Map<String, String> headers) {
     private static final int TOO_MANY_REQUESTS = 429;
@@ -34,7 +34,7 @@ public record HttpReply(int status, String body, Map<String, String> headers) {
     }
 
     /**
-     * Returns a value of a body in JSON: a string, a number, a boolean, a list, a map, or null.
+     * Returns a value from a JSON body: a string, a number, a boolean, a list, a map, or null.
      *
      * @param path the names and indexes that lead to the value, as in {@code json("items", 0, "id")}
      * @throws AssertionError if the body is not JSON, or has no such value
@@ -44,9 +44,9 @@ public record HttpReply(int status, String body, Map<String, String> headers) {
     }
 
     /**
-     * Returns this response if it has a status.
+     * Returns this response if it has the expected status.
      *
-     * @throws IOException if it has the status 429, or one from 500 on, which a fault can cause
+     * @throws IOException if the status is instead 429, or 500 or above, which a fault can cause
      * @throws AssertionError if it has any other status
      */
     public HttpReply expect(int wanted) throws IOException {

@@ -6,21 +6,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP client of a {@link Session}. It keeps cookies, opens a connection for each request, and neither retries nor
- * follows redirects. Properties see each request as a command such as {@code POST /orders {"item":7}}, and its
- * {@link HttpReply}.
+ * follows redirects. Properties see each request as a command such as {@code POST /orders {"item":7}}, together with
+ * its {@link HttpReply}.
  */
 public interface HttpSession {
     /** Sets a header for all later requests, and returns this client. */
     HttpSession header(String name, String value);
 
-    /** Sets the simulated time for which a connect or a read waits, and returns this client; 30 seconds by default. */
+    /** Sets the connect and read timeout in simulated time (30 seconds by default), and returns this client. */
     HttpSession timeout(Duration limit);
 
     /**
      * Sends a request, and waits for its response.
      *
-     * @param path begins with a slash, and may have a query
-     * @param body a string, which is sent as it is; a map, a list or a record, which is sent as JSON; or null for none
+     * @param path starts with a slash, and may include a query string
+     * @param body a string, which is sent as is; a map, a list or a record, which is sent as JSON; or null for none
      * @throws IOException if the connection fails or times out
      */
     default HttpReply send(String method, String path, @Nullable Object body) throws IOException {

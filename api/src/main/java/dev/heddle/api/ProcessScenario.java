@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** A scenario whose nodes are processes. Created by {@link Scenario#processes} and {@code Actors.cluster}. */
 public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
-    /** A property that can be checked if the nodes are processes. Every {@link Property} is one. */
+    /** A property that can be checked if the nodes are processes. Every {@link Property} qualifies. */
     public interface ProcessProperty {}
 
     ProcessScenario(List<? extends NodeSpec<?>> nodes) {
@@ -29,9 +29,10 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
     }
 
     /**
-     * Tests a rolling upgrade. All processes but the servers begin with an old version, and restart one after another
-     * with their own main method, which is the new version. Files and journals stay. Some executions roll back, unless
-     * {@code weight(EventKind.ROLL_BACK, 0)} is set. {@link ProcessSpec#upgradesFrom} overrides this for one process.
+     * Tests a rolling upgrade. All processes except the servers start on an old version, and restart one after another
+     * with their own main method, which is the new version. Files and journals are preserved. Some executions roll
+     * back, unless {@code weight(EventKind.ROLL_BACK, 0)} is set. {@link ProcessSpec#upgradesFrom} overrides this for
+     * one process.
      */
     @Experimental
     public ProcessScenario upgradesFrom(Program old) {
@@ -40,7 +41,7 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
     }
 
     /**
-     * Runs Akka's own transport, Artery, on the simulated TCP. It is slower than Heddle's transport, and its traces do
+     * Runs Akka's own transport, Artery, over simulated TCP. It is slower than Heddle's transport, and its traces do
      * not show messages. Use it to confirm a failure.
      */
     public ProcessScenario realRemoting() {
@@ -48,12 +49,12 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
         return this;
     }
 
-    /** Lets clients send commands to the actor at a path, such as {@code /user/shop}. */
+    /** Lets clients send commands to the actor at the given path, such as {@code /user/shop}. */
     public ProcessScenario clientsSend(String path, Commands.Generator... messages) {
         return clientsSend(actorsAt(path), messages);
     }
 
-    /** Lets clients send commands with a reply address to the actor with a path in any process. */
+    /** Lets clients send commands with a reply address to the actor at the given path in any process. */
     public ProcessScenario clientsAsk(String path, Commands.AskGenerator... messages) {
         return clientsAsk(actorsAt(path), messages);
     }
@@ -63,8 +64,8 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
     }
 
     /**
-     * Adds a client that is code, on a machine of its own. The search starts it at random times, and several of its
-     * {@linkplain Session sessions} may overlap.
+     * Adds a client written as plain code, which runs on its own machine. The search starts it at random times, and
+     * several of its {@linkplain Session sessions} may overlap.
      *
      * <p>An {@link AssertionError} violates {@code client-assertions}. So does an exception before the first fault;
      * after a fault, an exception only ends the session.
@@ -87,8 +88,8 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
     }
 
     /**
-     * Sets the share of the faults that all servers get together; 0.1 by default. A fault of a link between the
-     * application and a server counts as the application's. Servers get no injected exceptions and no disk errors.
+     * Sets the fraction of all faults that target servers; 0.1 by default. A fault on a link between the application
+     * and a server counts as an application fault. Exceptions and disk errors are never injected into servers.
      *
      * @param share from 0 (never) to 1
      */
@@ -113,7 +114,7 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
         return check(Arrays.copyOf(properties, properties.length, Property[].class));
     }
 
-    /** Adds properties that are checked only if the user selects them, some of which need processes. */
+    /** Adds properties that are checked only if the user selects them. Some of them need processes. */
     public ProcessScenario checkOnRequest(ProcessProperty... properties) {
         return checkOnRequest(Arrays.copyOf(properties, properties.length, Property[].class));
     }

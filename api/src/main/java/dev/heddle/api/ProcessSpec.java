@@ -43,14 +43,14 @@ public final class ProcessSpec implements NodeSpec<Object> {
         return with(own -> own.environment.put(variable, Objects.requireNonNull(value, variable)));
     }
 
-    /** Writes a simulated file, such as a server's configuration, before each start of the process. */
+    /** Writes a simulated file, such as a server's configuration, each time the process is about to start. */
     public ProcessSpec file(String path, String text) {
         return with(own -> own.files.put(path, Objects.requireNonNull(text, path)));
     }
 
     /**
-     * Writes a simulated key store of the type PKCS12, for a server that speaks TLS. Its certificate is valid for the
-     * process's host names, and all processes of the scenario trust it.
+     * Writes a simulated PKCS12 key store for a server that speaks TLS. Its certificate is valid for the
+     * process's host names, and all processes in the scenario trust it.
      */
     public ProcessSpec keyStore(String path, String password) {
         return with(own -> own.keyStores.put(path, Objects.requireNonNull(password, "password")));
@@ -62,7 +62,7 @@ public final class ProcessSpec implements NodeSpec<Object> {
     }
 
     /**
-     * Lets the process begin with an old version, which gets the same arguments, properties and environment; see
+     * Starts the process on an old version, which gets the same arguments, properties and environment; see
      * {@link ProcessScenario#upgradesFrom}.
      */
     @Experimental
@@ -70,7 +70,7 @@ public final class ProcessSpec implements NodeSpec<Object> {
         return with(own -> own.old = Objects.requireNonNull(old, "old"));
     }
 
-    /** Returns a service's node with a name that is not taken, or any other process unchanged. */
+    /** Returns a service's node under an unused name. Any other process is returned unchanged. */
     ProcessSpec distinctFrom(List<String> taken) {
         String free = name;
         for (int number = 2; settings.service != null && taken.contains(free); number++) {

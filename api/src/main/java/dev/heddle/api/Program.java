@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A main class with a classpath of its own: a server, or another version of the application. Its classes and
- * libraries are isolated from those of the scenario, so it may have other versions of Scala, Akka or a logging library.
+ * A main class with its own classpath: a server, or another version of the application. Its classes and
+ * libraries are isolated from the scenario's, so it may use different versions of Scala, Akka or a logging library.
  */
 @Experimental
 public final class Program {
@@ -21,7 +21,7 @@ public final class Program {
     }
 
     /**
-     * Returns a program in directories and jars.
+     * Returns a program loaded from directories and jars.
      *
      * @param classPath as for the {@code java} command, such as {@code old/shop.jar:old/lib/*}
      */
@@ -31,14 +31,14 @@ public final class Program {
         return program;
     }
 
-    /** Returns a program in these directories and jars. */
+    /** Returns a program loaded from these directories and jars. */
     public static Program inJars(String mainClass, List<Path> classPath) {
         return inJars(mainClass, String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList()));
     }
 
     /**
-     * Returns a program in Maven artifacts and their dependencies. The first search downloads them from the
-     * repositories of your {@code settings.xml}.
+     * Returns a program loaded from Maven artifacts and their dependencies. The first search downloads them from the
+     * repositories in your {@code settings.xml}.
      *
      * @param artifacts each is {@code GROUP:ARTIFACT:VERSION}, with an optional {@code :CLASSIFIER}
      */

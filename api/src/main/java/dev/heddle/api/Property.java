@@ -9,13 +9,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A ready-made property, to pass to {@link Scenario#check}. {@code Actors} has those of clusters. Only these factories
- * may implement this interface.
+ * A ready-made property, to pass to {@link Scenario#check}. {@code Actors} provides the cluster properties. Only these
+ * factories may implement this interface.
  *
- * <p>All times are virtual. A property with a time gives every execution a {@linkplain Scenario#recoversWithin recovery
- * phase}, and its factory throws an {@link IllegalArgumentException} if that time is negative or too long: 12 days are
- * always allowed. A reply is an <i>error</i> if it is an HTTP status from 500 on, an exception, or an actor library's
- * failure with an exception.
+ * <p>All times are in simulated time. A property with a deadline gives every execution a {@linkplain
+ * Scenario#recoversWithin recovery phase}, and its factory throws an {@link IllegalArgumentException} if the deadline
+ * is negative or too long: up to 12 days is always allowed. A reply is an <i>error</i> if it is an HTTP status of 500
+ * or above, an exception, or an actor library's failure message that wraps an exception.
  */
 public interface Property extends ActorScenario.ActorProperty, ProcessScenario.ProcessProperty {
     /** The properties that are checked unless they are skipped. docs/invariants.md describes them. */
@@ -30,20 +30,20 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
     }
 
     /**
-     * Returns {@code no-progress}: every command of a client is answered. It is checked in executions without faults.
+     * Returns {@code no-progress}: every client command receives a reply. It is checked in executions without faults.
      * An error counts as a reply, but if all replies are errors, the search reports the property as not checked.
      *
-     * @param within the time that the last reply may take
+     * @param within the time allowed for the last reply
      */
     static Property repliesToEachCommand(Duration within) {
         return new Within(within, Simple.REPLIES_TO_EACH_COMMAND);
     }
 
     /**
-     * Returns {@code no-progress}: after all faults have ended, a command is answered, and not with an error.
+     * Returns {@code no-progress}: after all faults have ended, a command receives a non-error reply.
      *
-     * @param within the time that the system needs to recover and to answer
-     * @param command makes a command that a healthy system answers
+     * @param within the time that the system needs to recover and reply
+     * @param command creates a command that a healthy system answers
      */
     static Property repliesAgain(Duration within, Function<RandomSource, ?> command) {
         return repliesAgain(within, (rng, client) -> command.apply(rng));
@@ -55,20 +55,20 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
     }
 
     /**
-     * Returns {@code available}: after all faults have ended, each distinct command of the execution is sent again, and
-     * must be answered, and not with an error. So every command must have a reply, and be harmless to repeat. A
-     * cluster whose majority is healthy must also run its singletons.
+     * Returns {@code available}: after all faults have ended, each distinct command in the execution is sent again and
+     * must receive a non-error reply. Every command must therefore produce a reply and be safe to repeat. A cluster
+     * whose majority is healthy must also run its singletons.
      *
-     * @param within the time that the system needs to recover from a fault, and that a reply may take
+     * @param within the time that the system needs to recover from a fault, and the time allowed for a reply
      */
     static Property staysAvailable(Duration within) {
         return new Within(within.multipliedBy(2), new PropertySpec.Available(within, null));
     }
 
     /**
-     * Like {@link #staysAvailable(Duration)}, with your own choice of the replies that count.
+     * Like {@link #staysAvailable(Duration)}, but lets you choose which replies count.
      *
-     * @param serves gets a reply, such as an {@link HttpReply}, and returns true if the command was served
+     * @param serves takes a reply, such as an {@link HttpReply}, and returns true if the command was served
      */
     static Property staysAvailable(Duration within, Predicate<Object> serves) {
         return new Within(within.multipliedBy(2), new PropertySpec.Available(within, serves));
@@ -78,30 +78,30 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
      * Returns {@code acknowledged-commands-survive}: after all faults have ended, clients can read back the effect of
      * every command that was acknowledged.
      *
-     * @param within the time that the system needs to recover; the queries then get the same time again
+     * @param within the time that the system needs to recover; the queries are then allowed the same amount of time
      */
     static Property acknowledgedCommandsSurvive(Duration within, ReadBack.Acknowledgements acknowledgements) {
         return new Within(within.multipliedBy(2), new PropertySpec.CommandsSurvive(acknowledgements));
     }
 
     /**
-     * Returns {@code linearizability}: clients are answered as if there were one copy of the data, which handles one
-     * command after the other.
+     * Returns {@code linearizability}: clients receive replies as if a single copy of the data handled one command at a
+     * time.
      *
-     * @param initial the state of the data before the first command, of an immutable type with {@code equals}
+     * @param initial the state of the data before the first command; must be of an immutable type with {@code equals}
      */
     static <S> Linearizable linearizable(S initial, SequentialModel<S> model) {
         return new PropertySpec.Model<>(initial, model);
     }
 
     /**
-     * Returns {@code no-leaks}: commands leave no actors, threads, timers, connections or waiting messages behind.
-     * Resources that existed before the first command do not count, and those that one step creates, such as the
-     * threads of a pool, count as one.
+     * Returns {@code no-leaks}: commands leave no actors, threads, timers, connections or pending messages behind.
+     * Resources that existed before the first command do not count, and those that one step creates, such as a pool's
+     * threads, count as one.
      *
-     * @param within the time in which the system cleans up, which must exceed its timeouts
-     * @param allowed the number of resources that one node may keep from each place in the code, such as one actor for
-     *     each customer of the scenario
+     * @param within the time the system needs to clean up, which must exceed its timeouts
+     * @param allowed the number of resources that one node may keep per source location, such as one actor per customer
+     *     in the scenario
      * @throws IllegalArgumentException if {@code allowed} is negative
      */
     static Property noLeaks(Duration within, int allowed) {
@@ -122,7 +122,7 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
     }
 
     /**
-     * Returns {@code answers-are-durable}: if a handler persists events and answers a client, those events are not
+     * Returns {@code answers-are-durable}: if a handler persists events and replies to a client, those events are not
      * lost.
      */
     static Property repliesAreDurable() {
@@ -136,23 +136,23 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
         return Simple.STATE_SURVIVES_RESTART;
     }
 
-    /** The property {@code linearizability}. Each method changes this object and returns it. */
+    /** The {@code linearizability} property. Each method changes this object and returns it. */
     interface Linearizable extends Property {
         /**
-         * Declares the replies that are not the result of their command. The model does not get them.
+         * Declares the replies that are not the result of their command. They are not passed to the model.
          *
-         * @param refusal accepts the replies which say that the command had no effect
-         * @param unknown accepts the replies which leave its effect open, such as a timeout
+         * @param refusal matches replies indicating that the command had no effect
+         * @param unknown matches replies that leave the outcome unknown, such as a timeout
          */
         Linearizable withReplies(Predicate<Object> refusal, Predicate<Object> unknown);
 
-        /** Declares the commands that change nothing, which makes the check faster. */
+        /** Declares the read-only commands, which makes the check faster. */
         Linearizable withReads(Predicate<Object> reads);
 
         /** Allows the system to carry out a repeated command twice. */
         Linearizable withRepetitions();
 
-        /** Sets the number of applications of the model after which a check is left undecided; 100,000 by default. */
+        /** Sets the number of model steps after which a check is left undecided; 100,000 by default. */
         Linearizable withBound(int steps);
     }
 }

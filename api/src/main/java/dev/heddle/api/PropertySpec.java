@@ -49,7 +49,7 @@ public final class PropertySpec {
 
     public record RepliesAgain(BiFunction<RandomSource, Client, ?> probe) implements Property {}
 
-    /** @param serves null if every reply counts that is not an error */
+    /** @param serves null if every reply other than an error counts */
     public record Available(Duration limit, @Nullable Predicate<Object> serves) implements Property {}
 
     public record CommandsSurvive(ReadBack.Acknowledgements acknowledgements) implements Property {}

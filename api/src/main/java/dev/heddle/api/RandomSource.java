@@ -4,13 +4,13 @@ package dev.heddle.api;
 public interface RandomSource {
 
     /**
-     * Returns a uniform number from {@code low} to {@code high}, both included.
+     * Returns a uniformly distributed number from {@code low} to {@code high}, inclusive.
      *
      * @throws IllegalArgumentException if {@code low} exceeds {@code high}
      */
     int between(int low, int high);
 
-    /** Returns one of the values, of which there must be at least one. */
+    /** Returns one of the given values. At least one is required. */
     @SuppressWarnings("unchecked")
     default <T> T oneOf(T... values) {
         return values[between(0, values.length - 1)];

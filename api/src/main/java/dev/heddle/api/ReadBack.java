@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A query that shows whether an acknowledged command is still in effect.
  *
- * @param query a message, as for {@link Scenario#clientsSend}; it may be sent several times. For the call of a
+ * @param query a message, as for {@link Scenario#clientsSend}; it may be sent several times. For a call made by a
  *     {@link Session}, it is a request such as {@code GET /orders/7}, which is sent with that call's cookies and
  *     headers, or a {@code Callable} that runs on the client's machine.
- * @param confirms accepts the replies to the query that show the command's effect, even after later commands
+ * @param confirms matches the replies to the query that show the command's effect, even after later commands
  * @see Property#acknowledgedCommandsSurvive
  */
 public record ReadBack(Object query, Predicate<Object> confirms) {
@@ -27,7 +27,7 @@ public record ReadBack(Object query, Predicate<Object> confirms) {
     /**
      * Returns the read-backs for the commands of one type.
      *
-     * @param acknowledges accepts the replies which say that the command has taken effect
+     * @param acknowledges matches replies indicating that the command has taken effect
      */
     public static <C, R> Acknowledgements after(
             Class<C> command, Class<R> reply, Predicate<R> acknowledges, Factory<C, R> readBack) {
@@ -45,7 +45,7 @@ public record ReadBack(Object query, Predicate<Object> confirms) {
         ReadBack create(C command, R acknowledgement, Client client);
     }
 
-    /** A function that recognizes acknowledgements, and says how to check them. {@link #after} creates one. */
+    /** A function that recognizes acknowledgements and specifies how to check them. {@link #after} creates one. */
     @FunctionalInterface
     public interface Acknowledgements {
         /**

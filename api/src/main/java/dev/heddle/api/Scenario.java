@@ -28,16 +28,16 @@ import java.util.stream.IntStream;
  * }</pre>
  *
  * <p>Nodes are either {@linkplain ProcessScenario processes} or, as here, {@linkplain ActorScenario actors}. This
- * interface has the methods that both kinds share. All times are virtual.
+ * interface declares the methods that both kinds share. All times are in simulated time.
  *
- * <p>As in all builders of this API, each method changes this object and returns it. An invalid value ends the search
- * with a message that names it. Each node needs a name of its own, and each property an id of its own.
+ * <p>As in every builder in this API, each method changes this object and returns it. An invalid value ends the search
+ * with a message that names it. Node names and property ids must be unique.
  */
 public sealed interface Scenario permits ScenarioBuilder {
     /**
-     * Describes several nodes of a kind: {@code nodes(3, i -> node("n" + i, n -> new Worker()))}.
+     * Describes several nodes of the same kind: {@code nodes(3, i -> node("n" + i, n -> new Worker()))}.
      *
-     * @param node describes the node with this number, which counts from 1
+     * @param node describes the node with the given 1-based number
      */
     static <N extends NodeSpec<?>> List<N> nodes(int count, IntFunction<N> node) {
         return IntStream.rangeClosed(1, count).mapToObj(node).toList();
@@ -57,7 +57,7 @@ public sealed interface Scenario permits ScenarioBuilder {
 
     /**
      * Creates a scenario whose nodes {@code n1}, {@code n2} and so on are processes that run the application's own
-     * {@code main} method. Clients' commands go to its HTTP server, or to the guardian of its actor system.
+     * {@code main} method. Client commands go to its HTTP server, or to the guardian of its actor system.
      */
     static ProcessScenario processes(int size, ApplicationMain main) {
         ProcessScenario scenario = processes(size, node -> main.run());
@@ -87,7 +87,7 @@ public sealed interface Scenario permits ScenarioBuilder {
         return new ProcessSpec(name, arguments).with(settings -> settings.main = Objects.requireNonNull(main, "main"));
     }
 
-    /** Describes a process of the application that has a classpath of its own. */
+    /** Describes an application process with its own classpath. */
     @Experimental
     static ProcessSpec process(String name, Program program, String... arguments) {
         return new ProcessSpec(name, arguments)
@@ -95,8 +95,8 @@ public sealed interface Scenario permits ScenarioBuilder {
     }
 
     /**
-     * Describes a process that is infrastructure, such as ZooKeeper. It gets few faults and no preemptions, and
-     * explanations leave out its inner work. The application starts once each server listens on a port.
+     * Describes an infrastructure process, such as ZooKeeper. It gets few faults and no preemptions, and
+     * explanations omit its internal steps. The application starts once every server is listening on a port.
      */
     @Experimental
     static ProcessSpec server(String name, Program program, String... arguments) {
@@ -104,7 +104,7 @@ public sealed interface Scenario permits ScenarioBuilder {
     }
 
     /**
-     * Describes a fake for an external service, see {@link Fake#client}.
+     * Describes a fake for an external service; see {@link Fake#client}.
      *
      * @param type the interface through which actors call the service
      * @param factory creates the fake, or a mock, for each execution
@@ -118,7 +118,8 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario uses(Service.Embedded<?>... services);
 
     /**
-     * Lets clients send commands to a node. Each command is made by one of these functions, with equal chance.
+     * Lets clients send commands to a node. Each command is created by one of these functions, chosen with equal
+     * probability.
      *
      * @param messages each returns a message: a string, an enum constant, a record, a case class, or another object
      *     whose fields make up its value
@@ -144,12 +145,12 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario clientsAsk(List<? extends NodeSpec<?>> to, Commands.AskGenerator... messages);
 
     /**
-     * Allows further classes in commands, with their permitted subclasses. A schedule may only name the classes that
+     * Allows additional classes in commands, with their permitted subclasses. A schedule may only name the classes that
      * occur in samples of the scenario's commands, so a very rare command or a handwritten one may need this.
      */
     Scenario commandClasses(Class<?>... classes);
 
-    /** Sets commands with a custom text format. The search ends if the scenario has other commands. */
+    /** Sets commands with a custom text format. The search aborts if the scenario also defines other commands. */
     Scenario commands(Commands value);
 
     /**
@@ -160,41 +161,41 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario clients(int value);
 
     /**
-     * Sets the maximum number of commands in an execution; drawn for each execution by default.
+     * Sets the maximum number of commands in an execution; chosen at random for each execution by default.
      *
      * @throws IllegalArgumentException if it is negative
      */
     Scenario maxCommands(int value);
 
     /**
-     * Holds back commands and faults until a condition is true for the first time, such as the election of a leader.
+     * Holds back commands and faults until a condition first becomes true, such as the election of a leader.
      * The limits of an execution count from that moment. An execution ends if the condition is still false after ten
-     * minutes of simulated time. The conditions of several calls must hold at the same time.
+     * minutes of simulated time. If this method is called more than once, all conditions must hold at the same time.
      */
     Scenario readyWhen(Predicate<States> condition);
 
     /**
-     * Sets the simulated time of an execution, from the moment at which the system is ready until the recovery phase.
+     * Sets the simulated duration of an execution, from the moment the system is ready until the recovery phase.
      * By default, processes run for 90 seconds, and actors for 500 deliveries. Needs simulated time.
      *
-     * @throws IllegalArgumentException unless the time lies between 1 ms and 365 days
+     * @throws IllegalArgumentException unless the time is between 1 ms and 365 days
      */
     Scenario runsFor(Duration time);
 
     /**
-     * Sets the number of rounds in an execution, for a system whose start is costly. Each round has new commands and
-     * faults, within {@link #runsFor} and {@link #maxCommands}. Then faults stop, the system recovers, and the
+     * Sets the number of rounds in an execution, for a system that is expensive to start. Each round has new commands
+     * and faults, within {@link #runsFor} and {@link #maxCommands}. Then faults stop, the system recovers, and the
      * properties with a deadline are checked. The next round continues with the same nodes and data, and properties
-     * keep their monitor states. The default is 3 with a {@link #server} such as Kafka, and otherwise 1.
-     * Needs simulated time.
+     * keep their monitor states. The default is 3 with a {@link #server} such as Kafka, and otherwise 1. Needs
+     * simulated time.
      *
      * @throws IllegalArgumentException if the number is not positive
      */
     Scenario rounds(int count);
 
     /**
-     * Sets the time that the wall clocks show when an execution begins; 2026-01-01T00:00:00Z by default. The option
-     * {@code --begins-at} replaces it. The time must lie between the years 1970 and 2200.
+     * Sets the time that the wall clocks show when an execution starts; 2026-01-01T00:00:00Z by default. The {@code
+     * --begins-at} option overrides it. The time must lie between the years 1970 and 2200.
      */
     Scenario beginsAt(Instant date);
 
@@ -203,7 +204,7 @@ public sealed interface Scenario permits ScenarioBuilder {
 
     /**
      * Sets how often the search chooses a kind of event, relative to the delivery of a message: 0 (never) or more.
-     * By default, each execution draws its own weights.
+     * By default, each execution picks its own random weights.
      */
     Scenario weight(EventKind kind, double value);
 
@@ -211,41 +212,42 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario maxClockSkew(Duration value);
 
     /**
-     * Sets the function that lists the variants of a message for the fault {@code corrupt}. It must return the same
-     * order in every run. By default, the variants are changed copies of a record; see {@link Corruptions#ofRecord}.
+     * Sets the function that lists the variants of a message for the {@code corrupt} fault. It must return them in the
+     * same order in every run. By default, the variants are modified copies of a record; see {@link
+     * Corruptions#ofRecord}.
      */
     Scenario corruptions(Function<Object, List<Object>> value);
 
     /**
      * Sets the simulated time that the system needs to recover once faults have stopped. One execution in ten then has
-     * a recovery phase of this length: no fault happens, and everything is delivered in order. Invariants like {@code
-     * no-progress} are checked there. The recovery phase is longer if a property has a later deadline.
+     * a recovery phase of this length: no faults occur, and everything is delivered in order. Invariants like {@code
+     * no-progress} are checked in this phase. The recovery phase is longer if a property has a later deadline.
      *
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days
      */
     Scenario recoversWithin(Duration within);
 
     /**
-     * Sets the time to recover, and the share of executions that have a recovery phase (above 0, at most 1). Properties
+     * Sets the recovery time and the fraction of executions that have a recovery phase (above 0, at most 1). Properties
      * with a deadline are checked only in these executions.
      */
     Scenario recoversWithin(Duration within, double share);
 
     /**
-     * Adds settings of the actor systems in HOCON. They override {@code application.conf} and earlier calls. A process
-     * without an actor library does not see them; use {@link ProcessSpec#property} for it.
+     * Adds actor system settings in HOCON. They override {@code application.conf} and earlier calls. A process
+     * without an actor library does not see them; use {@link ProcessSpec#property} instead.
      */
     Scenario config(String hocon);
 
     /**
-     * Sets the function that renders messages in schedules. It must return the same text in every run, in one line, and
-     * different texts for different messages.
+     * Sets the function that renders messages in schedules. It must return the same single-line string in every run,
+     * and different strings for different messages.
      */
     Scenario messageText(Function<Object, String> value);
 
     /**
      * Adds a property that must hold after every step. It is not checked while code is preempted, or while a node that
-     * it reads is down or waits in the middle of a handler.
+     * it reads is down or blocked in the middle of a handler.
      */
     Scenario always(String id, Predicate<States> property);
 
@@ -257,7 +259,7 @@ public sealed interface Scenario permits ScenarioBuilder {
 
     /**
      * Adds a situation that must occur in some execution, such as a retry or a hand-over. It is never violated, but
-     * Heddle reports if it occurred in no execution, because the properties were then not tested in that situation.
+     * Heddle reports it if it never occurs, because the properties then went untested in that situation.
      */
     Scenario sometimes(String id, Predicate<States> situation);
 
@@ -265,13 +267,13 @@ public sealed interface Scenario permits ScenarioBuilder {
      * Adds a property that must become true after faults stop. Every execution then has a {@linkplain #recoversWithin
      * recovery phase}.
      *
-     * @param within the time that this may take, even if other properties have more time
+     * @param within the time allowed for this property, even if other properties have later deadlines
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days
      */
     Scenario eventually(String id, Duration within, Predicate<States> property);
 
     /**
-     * Adds a property that must hold in the end and depends on earlier steps.
+     * Adds a property that must eventually hold and depends on earlier steps.
      *
      * @param monitor creates the monitor state of an execution, such as {@code HashSet<String>::new}
      * @param property may read and change that state. It is also evaluated after each step to update the state, but
@@ -288,9 +290,9 @@ public sealed interface Scenario permits ScenarioBuilder {
      */
     Scenario checkOnRequest(Property... properties);
 
-    /** Switches properties off by the ids that their violations show. An unknown id ends the search. */
+    /** Disables properties by id, as shown in their violations. An unknown id aborts the search. */
     Scenario skipProperties(String... ids);
 
-    /** Switches off properties that every scenario has. */
+    /** Disables built-in properties. */
     Scenario skipProperties(Property.BuiltIn... properties);
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods of {@link Scenario}, with return types that let a chain of calls keep its kind of scenario.
+ * The methods of {@link Scenario}, with return types that preserve the scenario type in chained calls.
  *
  * @param <S> the kind of scenario
  */

@@ -30,11 +30,11 @@ public final class ScenarioSpec {
     public final List<Property> properties = new ArrayList<>();
     /** The properties that are checked only on request. */
     public final List<Property> optional = new ArrayList<>();
-    /** The ids of the properties that are switched off. */
+    /** The ids of the disabled properties. */
     public final List<String> skipped = new ArrayList<>();
     public final Set<Fault> faults = EnumSet.noneOf(Fault.class);
     public final Map<EventKind, Double> weights = new EnumMap<>(EventKind.class);
-    /** The settings in HOCON, of which each overrides those before it. */
+    /** The HOCON settings. Later entries override earlier ones. */
     public final List<String> configs = new ArrayList<>();
     public Function<Object, List<Object>> corruptions = Corruptions::ofRecord;
     public Duration recovery = Duration.ZERO;
@@ -46,7 +46,7 @@ public final class ScenarioSpec {
     public boolean serversLosePower;
     /** Starts a process in place of its main method, and returns the receiver of its commands. */
     public @Nullable Supplier<Object> launcher;
-    /** The old version of the application's processes that name none of their own. */
+    /** The old version for application processes that do not specify their own. */
     public @Nullable Program old;
     public @Nullable Integer maxCommands;
     public @Nullable Integer rounds;

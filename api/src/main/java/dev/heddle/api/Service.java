@@ -12,10 +12,10 @@ import java.util.List;
  * @param <S> the state that properties read with {@link States#of(Service)}
  */
 public interface Service<S> {
-    /** A service without servers, which nodes call through Java methods. Actors can use it as well as processes. */
+    /** A service without servers, which nodes call through Java methods. Both actors and processes can use it. */
     interface Embedded<S> extends Service<S> {}
 
-    /** Begins an execution: creates a new state, and lets the nodes reach the service. */
+    /** Starts an execution: creates a new state, and lets the nodes reach the service. */
     void start(ServiceContext context);
 
     /** Returns the state in the current execution. */
@@ -29,7 +29,7 @@ public interface Service<S> {
     /**
      * Describes the node of a service, for {@link #servers}. It is a server with the scenario's classpath, and is
      * named after its host. Each write on its connections is a call that {@link Fault#SERVICE} and {@link
-     * Fault#SLOW_SERVICE} can hit.
+     * Fault#SLOW_SERVICE} can affect.
      *
      * @param host the host that the application connects to: a name, {@code localhost} or an IPv4 address
      * @param main serves the port, for example with a {@code ServerSocket}; it runs again after each crash

@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
 public interface ServiceContext {
 
     /**
-     * Sends a request or a reply between the node whose code is running and the service. The stage completes in a
-     * later step of that node, and never if the node crashes first. The fault {@code slow-service} delays the stage,
-     * and the fault {@code service} fails it.
+     * Sends a request or a reply between the current node and the service. The stage completes in a
+     * later step of that node, or never if the node crashes first. The {@code slow-service} fault delays the stage,
+     * and the {@code service} fault fails it.
      *
      * @param text the name of the step in schedules; it must be the same in every run
      */
     CompletionStage<Void> transmit(String text);
 
-    /** Runs code when the node whose code is running crashes, for example to end its session. */
+    /** Registers code to run when the current node crashes, for example to end its session. */
     void onCrash(Runnable cleanup);
 
     /**
-     * Calls a method of a service's state without preemption. If the result is a {@code CompletionStage} or a Scala
+     * Calls a method on a service's state without preemption. If the result is a {@code CompletionStage} or a Scala
      * {@code Future}, it is {@linkplain #transmit transmitted}.
      */
     @Nullable

@@ -13,33 +13,33 @@ public interface Session extends RandomSource {
         void run(Session session) throws Exception;
     }
 
-    /** One repetition of a loop. */
+    /** One iteration of a loop. */
     @FunctionalInterface
     interface Step {
         void run() throws Exception;
     }
 
-    /** Returns a new HTTP client that sends each request to a random node of the application, as a load balancer. */
+    /** Returns a new HTTP client that sends each request to a random application node, as a load balancer would. */
     HttpSession http();
 
     /**
      * Returns a new HTTP client for one server. It accepts any certificate.
      *
      * @param url the scheme, the host and the port, such as {@code https://n1:8443}
-     * @throws IllegalArgumentException if the URL has another form
+     * @throws IllegalArgumentException if the URL is not in this form
      */
     HttpSession http(String url);
 
     /**
-     * Runs a call of any client library, and lets properties see it as a command with its reply. An exception is an
-     * error, whose effect is unknown. {@link HttpSession} does this by itself.
+     * Makes a call through any client library, and lets properties see it as a command with its reply. An exception
+     * counts as an error with an unknown outcome. {@link HttpSession} does this automatically.
      *
      * @param request describes the call, such as {@code new Put("k", 7)}
      * @return the result of the code
-     * @throws Exception the exception of the code
+     * @throws Exception if the code throws
      */
     <T> T call(Object request, Callable<T> code) throws Exception;
 
-    /** Runs a step up to eight times. The minimizer removes the repetitions that a failure does not need. */
+    /** Runs a step up to eight times. The minimizer removes the iterations that a failure does not need. */
     void repeat(Step step) throws Exception;
 }

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Setup {
 
-    /** Returns the number of nodes that the user wants, 4 by default. A scenario of fixed nodes ignores it. */
+    /** Returns the requested number of nodes, 4 by default. A scenario with a fixed set of nodes ignores it. */
     int nodes();
 
     /**
-     * Returns the number of nodes that the user wants.
+     * Returns the requested number of nodes.
      *
      * @throws IllegalArgumentException if it is below {@code least}
      */
@@ -25,30 +25,30 @@ public interface Setup {
     boolean isUdp();
 
     /**
-     * Declares a bug that can be seeded, and returns true if it is on.
+     * Declares a bug that can be seeded, and returns true if it is enabled.
      *
      * @param id the name on the command line, as in {@code --bug lost-update}
-     * @param summary one line about what goes wrong
+     * @param summary a one-line description of what goes wrong
      */
     default boolean bug(String id, String summary) {
         return bug(id, summary, Map.of(), List.of());
     }
 
     /**
-     * Declares a bug that has an effect only with certain options, and returns true if it is on.
+     * Declares a bug that has an effect only with certain options, and returns true if it is enabled.
      *
      * @param options the scenario's options that are set with the bug, unless the user sets them
-     * @param needs further options of the command line that the user has to give
+     * @param needs additional command-line options that the user must pass
      */
     boolean bug(String id, String summary, Map<String, String> options, List<String> needs);
 
     /**
-     * Declares an option of the scenario. Returns its value, an empty string if it is given without a value, or null if
+     * Declares a scenario option. Returns its value, an empty string if it is given without a value, or null if
      * it is not given.
      *
      * @param name the name on the command line, as in {@code --target-option retries=3}
-     * @param values the possible values, such as {@code on|off} or {@code 1..9}; empty if there is none
-     * @param summary one line about the effect and the default
+     * @param values the possible values, such as {@code on|off} or {@code 1..9}; empty if the option takes no value
+     * @param summary a one-line description of the effect and the default
      */
     @Nullable
     String option(String name, String values, String summary);
@@ -62,8 +62,8 @@ public interface Setup {
      * Declares an option whose values are the constants of an enum, in lower case. If the user gives the option without
      * a value, it is the constant {@code ON}.
      *
-     * @param otherwise the value if the user sets none
-     * @throws IllegalArgumentException if the user's value is none of the constants
+     * @param otherwise the value if the user does not set one
+     * @throws IllegalArgumentException if the user's value matches none of the constants
      */
     <E extends Enum<E>> E option(String name, String summary, E otherwise);
 }

@@ -20,7 +20,7 @@ final class Workers {
     private int count;
     private long turns;
 
-    /** @param pool null for the threads that belong to no pool */
+    /** @param pool null for threads that are not in a pool */
     Workers(SimulatedProcess process, String name, Pool pool) {
         this.process = process;
         this.name = name;

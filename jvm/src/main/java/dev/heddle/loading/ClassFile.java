@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.objectweb.asm.ClassReader;
 
-/** The facts that are read from a class file without parsing its code. */
+/** The information that is read from a class file without parsing its code. */
 final class ClassFile {
 
     private static final int MAGIC = 0xCAFEBABE;
@@ -36,7 +36,7 @@ final class ClassFile {
         return read(bytes, null, ClassReader::getSuperName);
     }
 
-    /** Returns true if the bytes are valid, and the constant pool has a string that {@code isMarker} accepts. */
+    /** Returns true if the bytes are valid, and the constant pool contains a string that {@code isMarker} accepts. */
     static boolean mentions(byte[] bytes, Predicate<String> isMarker) {
         return read(bytes, false, reader -> mentions(reader, bytes, isMarker));
     }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the jars of Maven artifacts and of their dependencies, and caches the result. Maven Resolver runs in a separate
- * JVM, so that a download cannot change the state of the JDK that executions see, such as that of TLS.
+ * JVM, so that a download cannot change the JDK state that executions see, such as TLS state.
  */
 public final class MavenArtifacts {
     private static final String RESOLVER = "dev.heddle.resolver.ResolverMain";
@@ -74,7 +74,7 @@ public final class MavenArtifacts {
         }
     }
 
-    /** @param kept the file that gets the classpath, or null */
+    /** @param kept the file to write the classpath to, or null */
     static List<Path> download(List<String> artifacts, Properties system, Path kept) throws IOException {
         Path result = Files.createTempFile("heddle-", ".classpath");
         try {
@@ -105,7 +105,7 @@ public final class MavenArtifacts {
 
     private static Properties resolverProperties(Properties system) {
         Properties properties = new Properties();
-        // heddle.jar also has Logback, about which SLF4J would warn.
+        // heddle.jar also contains Logback, which would trigger an SLF4J warning.
         properties.put("slf4j.internal.verbosity", "ERROR");
         properties.put("aether.connector.http.useSystemProperties", "true");
         Pattern.compile("-D([^=\\s]+)=(\\S*)").matcher(System.getenv().getOrDefault("MAVEN_OPTS", "")).results()

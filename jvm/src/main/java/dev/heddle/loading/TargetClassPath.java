@@ -229,7 +229,7 @@ public final class TargetClassPath implements AutoCloseable {
         return type.getClassLoader() instanceof TargetClassLoader own ? Optional.of(own.code) : Optional.empty();
     }
 
-    /** Returns true if the classpath of a loader has its own backend of SLF4J, such as Logback. */
+    /** Returns true if a loader's classpath contains its own SLF4J backend, such as Logback. */
     public static boolean hasLoggingBackend(ClassLoader loader) {
         return loader instanceof TargetClassLoader target && target.scopes.hasLoggingBackend;
     }

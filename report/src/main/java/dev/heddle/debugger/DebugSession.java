@@ -123,7 +123,7 @@ public final class DebugSession {
         return null;
     }
 
-    /** Moves back to the last earlier step that matches a stop. Returns false if there is none. */
+    /** Moves back to the nearest earlier step that matches a stop condition. Returns false if there is none. */
     public boolean goBack(Stop stop) {
         for (int step = position - 1; step > 0; step--) {
             if (stop.matches(timeline, step)) {

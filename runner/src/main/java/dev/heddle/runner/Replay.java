@@ -34,7 +34,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
      * The result of a replay.
      *
      * @param skippedEvents the 1-based numbers of the events that were not possible
-     * @param deliveries the number of deliveries of the first run
+     * @param deliveries the number of deliveries in the first run
      * @param record the steps of the first run, or null if they were not recorded
      * @param executed the events of the first run, or null if it hung
      * @param differing the number of the earliest run that differs from run 1, or 0
@@ -56,12 +56,12 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             return new Result(outcome, skippedEvents, deliveries, record, executed, run, caveats);
         }
 
-        /** Returns the verdict on a replay that has shown no violation. */
+        /** Returns the verdict for a replay that showed no violation. */
         public Verdict verdict() {
             return Verdict.ofReplay(caveats.remarks());
         }
 
-        /** Returns a note if the schedule was recorded with other versions of its servers, or else no line. */
+        /** Returns a note if the schedule was recorded with different server versions, or an empty list otherwise. */
         public List<String> otherServers() {
             List<String> recorded = executed == null ? List.of() : executed.header().servers();
             List<String> ran = Remark.Topic.SERVER.textsIn(caveats.remarks());
@@ -89,7 +89,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
     }
 
     /**
-     * Runs the replay. If a handler hangs, the outcome is {@code Rejected}, and the handler's thread is abandoned.
+     * Runs the replay. If a handler hangs, the outcome is {@code Unsupported}, and the handler's thread is abandoned.
      *
      * @param invariants ids of the invariants to check
      */

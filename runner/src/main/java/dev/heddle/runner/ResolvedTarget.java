@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * A target that was found and configured.
  *
- * @param header the configuration, with the target's real number of nodes
+ * @param header the configuration, with the target's actual number of nodes
  * @param target an instance to inspect; run it only if {@link #forWorker} is not used
  */
 public record ResolvedTarget(TargetSource source, Header header, Target target) implements AutoCloseable {
@@ -75,14 +75,14 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return nodes -> own.create(header.withNodes(nodes));
     }
 
-    /** Returns a new target with a number of nodes, for a replay while no workers start. */
+    /** Returns a new target with the given number of nodes, for a replay while no workers are starting. */
     public Target ofSize(int nodes) {
         return source.factory().create(header.withNodes(nodes));
     }
 
     /**
-     * Returns a target of the given size without the seeded bugs, or empty if no bugs are on or the target refuses this
-     * configuration.
+     * Returns a target of the given size without the seeded bugs, or empty if no bugs are enabled or the target rejects
+     * this configuration.
      */
     public Optional<Target> withoutBugs(int nodes) {
         if (header.bugs().isEmpty()) {
@@ -95,7 +95,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         }
     }
 
-    /** Refuses a number of nodes that the target ignores, and names the setting that has asked for it. */
+    /** Rejects a node count that the target would ignore, naming the setting that requested it. */
     public void checkNodes(String setting, int asked) {
         List<String> nodes = target.nodes();
         if (nodes.size() != asked && nodes.equals(nodesOf(header.withNodes(asked + 1)))) {
@@ -128,7 +128,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     }
 
     /**
-     * Returns the ids of the invariants to check: the selected ones without the skipped ones. If none are selected, the
+     * Returns the ids of the invariants to check: the selected ones minus the skipped ones. If none are selected, the
      * target's default invariants and the invariant of the recorded violation are checked.
      */
     public List<String> invariants() {
@@ -153,7 +153,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return Replay.recording(schedule).run(ofSize(schedule.header().nodes()), invariants()).record();
     }
 
-    /** Explains the violation of a schedule. If that fails, the explanation says why. */
+    /** Explains the violation in a schedule. If that fails, the explanation says why. */
     public Explanation explanation(Schedule schedule, Violation violation) {
         Heartbeat heartbeat = new Heartbeat();
         int nodes = schedule.header().nodes();
@@ -174,7 +174,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return new Replayer(own, own.invariants(invariants()), RunOptions.of(header));
     }
 
-    /** Returns the lines of a source file, or none; see {@link CodeUnderTest#source}. */
+    /** Returns the lines of a source file, or an empty list; see {@link CodeUnderTest#source}. */
     public List<String> sourceOf(String file) {
         return source.factory().code().map(code -> code.source(file)).orElse(List.of());
     }

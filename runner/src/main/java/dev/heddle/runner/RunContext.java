@@ -9,7 +9,7 @@ import java.util.concurrent.CancellationException;
 /** The caller's callbacks for reporting progress, stopping a run and verifying schedules. */
 public record RunContext(RunListener listener, RunControl control, Verifier verifier) {
     /**
-     * Runs work that a failure can do without, and abandons it if the run is stopped. A replay cannot be interrupted,
+     * Runs optional work on a failure, and abandons it if the run is stopped. A replay cannot be interrupted,
      * and may take longer than the process has left to report the failure.
      */
     public <T> Optional<T> unlessStopped(Callable<T> work) {

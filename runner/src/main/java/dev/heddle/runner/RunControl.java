@@ -1,8 +1,8 @@
 package dev.heddle.runner;
 
-/** Stops a run before its end. */
+/** A control for stopping a run early. */
 public interface RunControl {
-    /** The control of a run that is never stopped. */
+    /** The control for a run that is never stopped. */
     RunControl NONE = new RunControl() {
         @Override
         public boolean stopRequested() {
@@ -15,9 +15,9 @@ public interface RunControl {
         }
     };
 
-    /** Returns true if the run was told to stop. */
+    /** Returns true if the run was asked to stop. */
     boolean stopRequested();
 
-    /** Sets the action that makes the current work end soon. It must not block. */
+    /** Sets the action that asks the current work to stop promptly. It must not block. */
     void onStop(Runnable stopSoon);
 }

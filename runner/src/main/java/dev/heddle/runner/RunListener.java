@@ -2,9 +2,9 @@ package dev.heddle.runner;
 
 import dev.heddle.report.explanation.Explanation;
 
-/** Receives the progress of a run. */
+/** A listener for the progress of a run. */
 public interface RunListener {
-    /** Called as soon as the explanation of a failure is known. */
+    /** Called as soon as the explanation of a failure is available. */
     default void explained(Explanation explanation) {}
 
     /** Called several times a second with the current status. */

@@ -14,10 +14,10 @@ import java.util.Queue;
 
 /** The source of a user's scenario. All workers share its classes. */
 public final class ScenarioSource implements TargetSource {
-    /** The loaders that scenarios pass on to each other, or null if this source has only its own. */
+    /** The class loaders available for reuse between scenarios, or null if this source uses only its own. */
     private final Queue<TargetClassPath> spare;
     private final TargetFactory factory;
-    /** Null once the classes have been passed on or closed. */
+    /** Null once the classes have been released or closed. */
     private TargetClassPath targetPath;
 
     /**
@@ -40,7 +40,7 @@ public final class ScenarioSource implements TargetSource {
         factory = load(scenario, classPath);
     }
 
-    /** Loads the only scenario of a class again, from the class's jar or directory and with the bundled Akka. */
+    /** Reloads a class's only scenario from the class's jar or directory and with the bundled Akka. */
     public static ScenarioSource of(Class<?> scenario) {
         URL location = scenario.getProtectionDomain().getCodeSource().getLocation();
         return new ScenarioSource(scenario.getName(), List.of(Path.of(URI.create(location.toString()))));
@@ -95,7 +95,7 @@ public final class ScenarioSource implements TargetSource {
         }
     }
 
-    /** Passes on the class loader if other scenarios can use it. This source must not be used afterwards. */
+    /** Releases the class loader if other scenarios can use it. This source must not be used afterwards. */
     public void release() {
         if (spare != null && targetPath != null && targetPath.isReusable()) {
             spare.add(targetPath);

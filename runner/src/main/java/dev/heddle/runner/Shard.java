@@ -3,7 +3,7 @@ package dev.heddle.runner;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** One of several parts of a run, which different machines run. Shards are numbered from 1. */
+/** One part of a run that is split across machines. Shards are numbered from 1. */
 public record Shard(int number, int of) {
     public static final Shard WHOLE = new Shard(1, 1);
 

@@ -6,12 +6,12 @@ import java.util.function.LongSupplier;
 
 /** The current activity of a run, which subclasses print to a terminal or a log. Thread-safe. */
 public class StatusDisplay implements AutoCloseable {
-    /** Work that ends sooner is shown without its duration. */
+    /** Work that takes less time than this is shown without its duration. */
     protected static final long BRIEF_SECONDS = 2;
 
     private final LongSupplier clock;
     private String text = "";
-    /** The time at which the work began, or null if the work reports its own progress. */
+    /** The time at which the work started, or null if the work reports its own progress. */
     private Long startNanos;
     private boolean closed;
 
@@ -25,31 +25,31 @@ public class StatusDisplay implements AutoCloseable {
         return new StatusDisplay(() -> 0);
     }
 
-    /** Shows work that reports no progress, with the seconds since it began. */
+    /** Shows work that reports no progress, with the elapsed seconds. */
     public synchronized void begins(String work) {
         text = work;
         startNanos = clock.getAsLong();
     }
 
-    /** Shows the progress of work, which may have several lines. */
+    /** Shows a progress message, which may span several lines. */
     public synchronized void progress(String lines) {
         text = lines;
         startNanos = null;
     }
 
-    /** Shows nothing until the next work begins. */
+    /** Clears the display until the next activity starts. */
     public synchronized void clear() {
         progress("");
     }
 
-    /** Shows nothing from now on. */
+    /** Turns the display off permanently. */
     @Override
     public synchronized void close() {
         closed = true;
         clear();
     }
 
-    /** Returns the lines to show, each cut to at most {@code width} characters. */
+    /** Returns the lines to show, each truncated to at most {@code width} characters. */
     protected final synchronized List<String> lines(int width) {
         long seconds = startNanos == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(clock.getAsLong() - startNanos);
         String duration = seconds < BRIEF_SECONDS ? "" : ", " + seconds + " s";

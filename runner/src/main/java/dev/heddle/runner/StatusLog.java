@@ -6,16 +6,16 @@ import java.util.Timer;
 import java.util.TimerTask;
 import java.util.function.Consumer;
 
-/** A status that is written to the log of a build or a test at intervals, until it is closed. */
+/** A status that is periodically written to a build or test log until it is closed. */
 public class StatusLog extends StatusDisplay {
-    /** The usual time before the first line. */
+    /** The default delay before the first line. */
     public static final Duration DELAY = Duration.ofSeconds(BRIEF_SECONDS);
-    /** The usual time between two lines. */
+    /** The default interval between lines. */
     public static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final Timer timer = new Timer("heddle-status", true);
 
-    /** Writes the status after a delay, and then at each interval. */
+    /** Writes the status after a delay, and then at regular intervals. */
     public StatusLog(Consumer<String> log, Duration delay, Duration interval) {
         super(WallClock::nanos);
         timer.schedule(new TimerTask() {

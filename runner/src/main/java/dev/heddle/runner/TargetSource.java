@@ -5,15 +5,15 @@ import java.util.Optional;
 
 /** A source of factories for one target. Owns their class loaders. By default, workers share one factory. */
 public interface TargetSource extends AutoCloseable {
-    /** Returns a factory for inspection, and for replays while no workers start. */
+    /** Returns a factory for inspection, and for replays while no workers are starting. */
     TargetFactory factory();
 
-    /** Returns the factory that the calling thread uses until it has ended. */
+    /** Returns the factory that the calling thread uses for its lifetime. */
     default TargetFactory forWorker() {
         return factory();
     }
 
-    /** Returns a remark on the libraries under test, if the user should know something about them. */
+    /** Returns a note for the user about the libraries under test, if one is needed. */
     default Optional<String> remark() {
         return Optional.empty();
     }

@@ -8,15 +8,15 @@ import dev.heddle.runner.process.ExitCode;
  * @param output the output of a replay that did not confirm the violation
  */
 public record Verification(Status status, String output) {
-    /** No replay was made, or the replay ended without a result. */
+    /** No replay was run, or the replay ended without a result. */
     public static final Verification NONE = new Verification(Status.NONE, "");
-    /** The replay showed the recorded violation. */
+    /** The replay reproduced the recorded violation. */
     public static final Verification CONFIRMED = new Verification(Status.CONFIRMED, "");
 
     public enum Status {
         NONE,
         CONFIRMED,
-        /** The replay diverged, or did not show the recorded violation. */
+        /** The replay diverged, or did not reproduce the recorded violation. */
         DIVERGED,
         /** The target did something in the replay that cannot be controlled. */
         UNSUPPORTED
@@ -36,7 +36,7 @@ public record Verification(Status status, String output) {
         };
     }
 
-    /** Returns one line about uncontrolled behavior in the replay, or null. */
+    /** Returns a one-line description of uncontrolled behavior in the replay, or null. */
     public String rejection() {
         return status == Status.UNSUPPORTED ? "in a fresh JVM: " + output.lines().findFirst().orElse("") : null;
     }

@@ -8,6 +8,6 @@ public interface Verifier {
     /** Replays a schedule strictly. */
     Verification verify(Path file, Schedule schedule);
 
-    /** Returns the command that replays a saved schedule, as users type it. */
+    /** Returns the command that replays a saved schedule, as a user would type it. */
     String command(Path file);
 }

@@ -7,8 +7,8 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * The disk of a node: a list of records, of which a crash keeps those that were synced. With {@link Fault#STORAGE},
- * each method may throw an {@link UncheckedIOException}; a node that stops because of it violates nothing.
+ * A node's disk: a list of records. Synced records survive a crash. With {@link Fault#STORAGE},
+ * each method may throw an {@link UncheckedIOException}; a node that stops because of it does not violate any property.
  */
 @Experimental
 public interface Disk {
@@ -16,13 +16,13 @@ public interface Disk {
     /** Appends an immutable record. */
     void write(Object record);
 
-    /** Makes all records survive a crash. */
+    /** Makes all records durable. */
     void sync();
 
     /** Removes all records but the first {@code kept}. */
     void truncate(int kept);
 
-    /** Returns the records, the oldest first. The last one may be {@linkplain #isTorn torn}. */
+    /** Returns the records, oldest first. The last one may be {@linkplain #isTorn torn}. */
     List<Object> records();
 
     /** Returns true for the remains of a half-written record, which a real store detects by a checksum. */

@@ -7,18 +7,18 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The settings of a search. Each method changes this object and returns it. An invalid value ends the test with an
+ * The settings of a search. Each method changes this object and returns it. An invalid value fails the test with an
  * unchecked exception that names it.
  *
- * <p>System properties such as {@code heddle.seed}, and environment variables such as {@code HEDDLE_SEED}, replace the
- * values given here, for example for a longer search at night. docs/settings.md lists all settings.
+ * <p>System properties such as {@code heddle.seed}, and environment variables such as {@code HEDDLE_SEED}, override the
+ * values given here, for example for a longer nightly search. docs/settings.md lists all settings.
  */
 public interface Fuzzer {
     /**
-     * Sets any setting for scenarios by its name, as in {@code set("simulatedTime", Duration.ofMinutes(5))}. The other
+     * Sets any scenario setting by name, as in {@code set("simulatedTime", Duration.ofMinutes(5))}. The other
      * methods are typed shortcuts for this one.
      *
-     * @param values numbers, booleans, durations, constants of enums, or texts as on the command line
+     * @param values numbers, booleans, durations, enum constants, or strings as on the command line
      */
     Fuzzer set(String name, Object... values);
 
@@ -27,7 +27,7 @@ public interface Fuzzer {
         return set("seed", value);
     }
 
-    /** Sets the maximum number of executions; by default 1,000, or no maximum with a time limit. */
+    /** Sets the maximum number of executions; by default 1,000, or unlimited if a time limit is set. */
     default Fuzzer executions(long value) {
         return set("executions", value);
     }
@@ -37,7 +37,7 @@ public interface Fuzzer {
         return set("time", value);
     }
 
-    /** Sets the time limit for minimizing a failure, at which the shortest schedule so far is reported. */
+    /** Sets the time limit for minimizing a failure. When it expires, the shortest schedule so far is reported. */
     default Fuzzer minimizeTime(Duration value) {
         return set("minimizeTime", value);
     }
@@ -52,7 +52,7 @@ public interface Fuzzer {
         return set("network", value);
     }
 
-    /** Sets the timing; by default the scenario's preference. */
+    /** Sets the timing model; defaults to the scenario's preference. */
     default Fuzzer timing(TimingModel value) {
         return set("timing", value);
     }
@@ -62,27 +62,29 @@ public interface Fuzzer {
         return set("latency", value);
     }
 
-    /** Sets the range of the latencies in simulated time. */
+    /** Sets the latency range in simulated time. */
     default Fuzzer latency(Duration least, Duration most) {
         return set("latency", least.toNanos() / 1_000 + "us.." + most.toNanos() / 1_000 + "us");
     }
 
-    /** Sets the time at which the clock begins; by default the scenario's own. */
+    /** Sets the clock's start time; defaults to the scenario's setting. */
     default Fuzzer beginsAt(Instant value) {
         return set("beginsAt", value);
     }
 
-    /** Sets the faults, which may be none; by default those that the scenario tolerates. */
+    /** Sets the faults to inject, if any; defaults to those that the scenario tolerates. */
     default Fuzzer faults(Fault... values) {
         return set("faults", values.length == 0 ? new Object[] {"none"} : values);
     }
 
-    /** Sets the rounds of commands, faults and recovery in an execution; by default the scenario's own. */
+    /**
+     * Sets the number of rounds of commands, faults and recovery in an execution; defaults to the scenario's setting.
+     */
     default Fuzzer rounds(int value) {
         return set("rounds", value);
     }
 
-    /** Switches seeded bugs on. */
+    /** Enables seeded bugs. */
     default Fuzzer bugs(String... values) {
         return set("bugs", (Object[]) values);
     }
@@ -92,7 +94,7 @@ public interface Fuzzer {
         return set("targetOptions", (Object[]) values);
     }
 
-    /** Sets the ids of the properties to check; by default all. */
+    /** Sets the ids of the properties to check; all by default. */
     default Fuzzer properties(String... values) {
         return set("invariants", (Object[]) values);
     }
@@ -107,7 +109,7 @@ public interface Fuzzer {
         return set("skipInvariants", (Object[]) values);
     }
 
-    /** Sets a file with the causes of known failures, one on each line. The search only counts them. */
+    /** Sets a file of known failure signatures, one per line. Matching failures are only counted. */
     default Fuzzer accept(Path value) {
         return set("accept", value);
     }
@@ -122,7 +124,7 @@ public interface Fuzzer {
         return set("regressions", value);
     }
 
-    /** Replays only one schedule, instead of the corpus and the search. */
+    /** Replays only one schedule, instead of the regression schedules and the search. */
     default Fuzzer schedule(Path value) {
         return set("schedule", value);
     }

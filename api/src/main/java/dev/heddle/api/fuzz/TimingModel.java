@@ -1,8 +1,8 @@
 package dev.heddle.api.fuzz;
 
-/** The way in which time passes in an execution. */
+/** The model of how time passes in an execution. */
 public enum TimingModel {
-    /** Messages take any time, and timers fire at any time. */
+    /** Messages can take arbitrarily long, and timers can fire at any time. */
     ASYNCHRONOUS,
     /** Messages have network latencies, and timers fire when they are due. */
     SIMULATED

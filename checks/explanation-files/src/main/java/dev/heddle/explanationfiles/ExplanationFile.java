@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file {@code NAME.explanation} beside a saved {@code NAME.schedule}. Tests that check such a file have the tag
- * {@code nightly}. With the system property {@code explanations.renew}, they write the file instead.
+ * The file {@code NAME.explanation} next to a saved {@code NAME.schedule}. Tests that check such a file are tagged
+ * {@code nightly}. With the system property {@code explanations.renew}, they regenerate the file instead.
  */
 public final class ExplanationFile {
     private static final String RENEW = "mvn test -Pchecks -Dtest.tier=nightly -Dexplanations.renew";

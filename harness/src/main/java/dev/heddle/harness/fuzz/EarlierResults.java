@@ -7,11 +7,16 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 
-/** The results of an earlier run. A new run deletes them first, so that they cannot stand for it if it is killed. */
+/**
+ * The results of an earlier run. A new run deletes them first, so that they cannot be mistaken for its own results if
+ * it is killed.
+ */
 public final class EarlierResults {
     private EarlierResults() {}
 
-    /** Deletes the regular files with certain names from a directory, which need not exist. Subdirectories stay. */
+    /**
+     * Deletes the regular files with matching names from a directory, which need not exist. Subdirectories are kept.
+     */
     public static void delete(Path directory, Predicate<String> names) throws IOException {
         if (!Files.isDirectory(directory)) {
             return;

@@ -1,6 +1,6 @@
 package dev.heddle.harness.fuzz;
 
-/** Hands out the numbers of executions to the workers of a search. Safe for several threads. */
+/** Hands out execution numbers to search workers. Thread-safe. */
 public interface ExecutionQueue {
     /**
      * Returns the number of the next execution, or -1 if there is none. May block. Marks the calling thread's previous

@@ -9,22 +9,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The facts that tell the failures of a scenario or a test apart. Nothing that Heddle sees can prove that two failures
- * show the same bug, so a signature has everything in which different bugs are likely to differ. It has a violation's
- * evidence instead of its description if possible, so that a list of accepted failures survives a rewording.
+ * The facts that distinguish the failures of a scenario or test from each other. Nothing that Heddle sees can prove
+ * that two failures are the same bug, so a signature includes everything that is likely to differ between bugs. If
+ * possible, it uses a violation's evidence rather than its description, so that a list of accepted failures survives a
+ * rewording.
  *
  * @param kind the property, or the class of the exception
  * @param locations the source locations, or the kind of step that broke the property
- * @param values the application's names and values that show the failure
- * @param faults the kinds of fault before the failure
+ * @param values the application's names and values that characterize the failure
+ * @param faults the kinds of fault that preceded the failure
  */
 public record FailureSignature(String kind, List<String> locations, List<String> values, List<String> faults) {
-    /** The parts of a string that differ between executions of the same bug: quoted texts, contents, and numbers. */
+    /**
+     * The parts of a string that differ between executions of the same bug: quoted strings, bracketed contents, and
+     * numbers.
+     */
     private static final Pattern VALUE =
             Pattern.compile("\"[^\"]*\"|\\[[^\\[\\]]*]|\\{[^{}]*}|-?[0-9][0-9a-f.,-]*(?<![.,])");
 
     /**
-     * Returns the signature of a violation. The step and the faults count unless its kind has a source location.
+     * Returns the signature of a violation. The step and the faults are included unless the violation's kind contains a
+     * source location.
      *
      * @param step the kind of message, timer or task that was handled last; empty if it does not matter
      */
@@ -65,7 +70,7 @@ public record FailureSignature(String kind, List<String> locations, List<String>
                 .filter(event -> !event.isRepair()).map(Event::keyword).distinct().sorted().toList();
     }
 
-    /** Returns true for a fault. A schedule lists a fault within a delivery only if that fault has happened. */
+    /** Returns true for a fault. A schedule lists a fault within a delivery only if that fault actually occurred. */
     private static boolean isFault(Event event) {
         return At.plain(event) instanceof Event.External && (!event.faultFree() || event.delivery() != null);
     }

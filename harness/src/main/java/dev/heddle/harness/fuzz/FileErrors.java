@@ -50,7 +50,7 @@ public final class FileErrors {
         return to(there.resolve("file"), e);
     }
 
-    /** Returns the exception's type in plain words, unless it says nothing, followed by its message. */
+    /** Returns a readable form of the exception's type, unless it is uninformative, followed by its message. */
     public static String words(Exception e) {
         if (e.getClass() == IOException.class && e.getMessage() != null) {
             return e.getMessage();

@@ -45,7 +45,7 @@ public final class HangGuard {
     /**
      * Runs the work under several limits, and returns its result.
      *
-     * @param cancelled returns true if the caller no longer waits for the result
+     * @param cancelled returns true if the caller is no longer waiting for the result
      * @throws UncontrolledException if the work exceeds a limit; its thread is still running
      * @throws CancellationException if the work was cancelled; its thread is still running
      */

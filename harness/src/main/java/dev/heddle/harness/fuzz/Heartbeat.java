@@ -8,7 +8,7 @@ public final class Heartbeat implements LongSupplier {
     private volatile boolean opening = true;
     private volatile Coordinator coordinator;
 
-    /** Reports that a target is opening, until the next coordinator is set. */
+    /** Reports that a target is being opened, until the next coordinator is set. */
     public void opens() {
         opening = true;
     }

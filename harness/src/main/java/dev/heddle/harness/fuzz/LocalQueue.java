@@ -2,7 +2,7 @@ package dev.heddle.harness.fuzz;
 
 import java.util.function.LongSupplier;
 
-/** The executions of a scenario or a test class that one process runs, in order, until its budget is used up. */
+/** A queue of the scenario or test class executions that one process runs, in order, until its budget is used up. */
 public final class LocalQueue implements ExecutionQueue {
     private final Range range;
     private final long timeNanos;
@@ -49,7 +49,7 @@ public final class LocalQueue implements ExecutionQueue {
         return next / range.step;
     }
 
-    /** Returns the real time until the limit, which may be negative. */
+    /** Returns the real time remaining until the limit, which may be negative. */
     public long nanosLeft() {
         return timeNanos - (clock.getAsLong() - startNanos);
     }

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * The file of a schedule in a directory, chosen so that no other schedule is overwritten.
+ * The file for a schedule in a directory, chosen so that no other schedule is overwritten.
  *
- * @param file a free name, or an existing file with the same content
+ * @param file an unused file name, or an existing file with the same content
  * @param kept true if the file already exists
  */
 public record RegressionFile(Path file, boolean kept) {
@@ -20,7 +20,7 @@ public record RegressionFile(Path file, boolean kept) {
         return (simple + "-" + invariant + "-" + seed).replaceAll("[^A-Za-z0-9_.-]", "-");
     }
 
-    /** Returns the first of {@code name.schedule}, {@code name-2.schedule}, … that is free or has this content. */
+    /** Returns the first of {@code name.schedule}, {@code name-2.schedule}, … that is unused or has this content. */
     public static RegressionFile of(Path directory, String name, String text) throws IOException {
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         for (int i = 1;; i++) {

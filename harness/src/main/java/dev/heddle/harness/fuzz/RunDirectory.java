@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Creates the directories of runs. */
+/** Creates run directories. */
 public final class RunDirectory {
     private RunDirectory() {}
 
@@ -25,7 +25,7 @@ public final class RunDirectory {
             try {
                 return Files.createDirectory(candidate);
             } catch (FileAlreadyExistsException taken) {
-                // The next number is tried.
+                // Try the next number.
             }
         }
     }
@@ -43,7 +43,7 @@ public final class RunDirectory {
         return fileName(target) + "-" + (bugs.isEmpty() ? "none" : fileName(String.join("+", bugs))) + "-" + seed;
     }
 
-    /** Returns a valid file name for every file system. Dots of a class name are kept. */
+    /** Returns a file name that is valid on every file system. Dots in class names are kept. */
     private static String fileName(String text) {
         return text.replaceAll("[^A-Za-z0-9._+-]", "_");
     }

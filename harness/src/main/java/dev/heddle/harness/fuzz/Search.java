@@ -19,8 +19,8 @@ import java.util.function.Supplier;
  * Runs executions 0, 1, 2, … on several workers until a violation is found or the budget is used up.
  *
  * <p>Execution <i>i</i> depends only on the seed, <i>i</i> and the options. The reported failure is the one with the
- * lowest <i>i</i>: workers take numbers in order and finish all executions below a failure. So the result does not
- * depend on the number of workers.
+ * lowest <i>i</i>: workers take numbers in order and finish all executions numbered below a failure. The result
+ * therefore does not depend on the number of workers.
  */
 public final class Search {
     private final Supplier<Target> targets;
@@ -29,7 +29,7 @@ public final class Search {
     private final SearchWorkers pool;
     /** The highest execution number that a worker has taken, plus one. */
     private final AtomicLong upcoming = new AtomicLong();
-    /** The failure with the lowest execution number, by its kind. */
+    /** The failure with the lowest execution number for each kind. */
     private final Map<String, FailingExecution> failures = new HashMap<>();
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Function<Thread, ThreadSample> sampler;
@@ -45,7 +45,7 @@ public final class Search {
         this(targets, options, new LocalQueue(options, 0, 1));
     }
 
-    /** Creates a search that runs the executions of a queue. */
+    /** Creates a search that runs the executions from a queue. */
     public Search(Supplier<Target> targets, SearchOptions options, ExecutionQueue queue) {
         this(targets, options, queue, ThreadSample::of);
     }
@@ -61,7 +61,7 @@ public final class Search {
     }
 
     /**
-     * Only counts the violations with certain failure signatures, so that the search goes on. Call it before
+     * Makes the search count violations with matching failure signatures and continue. Call this before
      * {@link #run}.
      */
     public Search accepting(Predicate<String> signatures) {
@@ -69,7 +69,7 @@ public final class Search {
         return this;
     }
 
-    /** Runs the search and blocks until it has ended. Rethrows unexpected exceptions of workers. */
+    /** Runs the search and blocks until it finishes. Rethrows unexpected exceptions from workers. */
     public SearchResult run(Runnable tick) {
         startNanos = WallClock.nanos();
         pool.run(options.jobs(), this::work, tick);
@@ -81,7 +81,7 @@ public final class Search {
         workers.add(worker);
         String name = Thread.currentThread().getName();
         Callable<Object> executions = Executors.callable(() -> {
-            // A queue that several processes share tells its workers apart by their names.
+            // A queue shared by several processes identifies workers by name.
             Thread.currentThread().setName(name);
             worker.run(targets.get(), this::take, this::found);
         });
@@ -95,7 +95,7 @@ public final class Search {
             if (worker.hasBegun()) {
                 found(failing);
             } else {
-                // Opening the target hangs in this process. Other processes of the search may still succeed.
+                // Opening the target hangs in this process. Other processes in the search may still succeed.
                 keep(failing);
                 queue.stop();
             }
@@ -117,7 +117,7 @@ public final class Search {
     /** Returns the earliest failure so far or, with keep-going, the earliest failure of each kind. */
     public List<FailingExecution> failures() {
         synchronized (failures) {
-            // Ignore finds after the first fatal failure, because they depend on the number of workers.
+            // Ignore failures after the first fatal failure, because they depend on the number of workers.
             long last = failures.values().stream()
                     .filter(Search::ends)
                     .mapToLong(FailingExecution::execution)

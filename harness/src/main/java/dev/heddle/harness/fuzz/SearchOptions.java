@@ -8,7 +8,7 @@ import dev.heddle.harness.strategy.StrategyFactory;
 import java.util.Set;
 
 /**
- * The executions of a search and its limits.
+ * The execution settings and limits of a search.
  *
  * @param header the header of every execution's schedule, with the search's seed
  * @param invariants the ids of the invariants to check
@@ -32,7 +32,7 @@ public record SearchOptions(
     }
 
     /**
-     * Returns the kind of a failure. The search keeps one failure of each kind. Different bugs of a cluster often
+     * Returns the kind of a failure. The search keeps one failure of each kind. Different cluster bugs often
      * violate a property in the same way, so the kinds of fault count too if executions have a time limit. Such
      * executions have only a few faults.
      */

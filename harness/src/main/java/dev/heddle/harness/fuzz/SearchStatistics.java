@@ -23,22 +23,22 @@ import java.util.stream.Collectors;
 /**
  * The simulated time that executions covered, including their recovery phases, and the reasons why they ended.
  *
- * @param ends the number of executions for each reason, without zeros
- * @param withFaults the number of executions in which a fault has acted
+ * @param ends the number of executions for each reason, omitting zero counts
+ * @param withFaults the number of executions in which a fault took effect
  * @param remarks the number of executions with each remark
- * @param causes the number of executions that ended in a failure, by its cause
+ * @param causes the number of executions that ended in a failure, by failure signature
  */
 public record SearchStatistics(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
         SortedMap<Remark, Long> remarks, Leaks leaks, SortedMap<String, Long> causes) {
-    /** The extent of no executions. */
+    /** Empty statistics. */
     public static final SearchStatistics NONE =
             new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), Leaks.NONE, new TreeMap<>());
 
     /**
-     * Returns the extent of the execution that a coordinator has just run.
+     * Returns the statistics for the execution that a coordinator has just run.
      *
-     * @param cause the cause of its violation, or an empty string
+     * @param cause the failure signature of its violation, or an empty string
      */
     static SearchStatistics ofLast(Coordinator coordinator, String cause) {
         long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
@@ -79,7 +79,9 @@ public record SearchStatistics(
         return sum;
     }
 
-    /** Merges the reasons why a process did not come up into the first. They quote the log, so there may be many. */
+    /**
+     * Merges the reasons why a process failed to start into the first reason. They quote the log, so there may be many.
+     */
     private static SortedMap<Remark, Long> withOneReason(SortedMap<Remark, Long> remarks) {
         Map<String, Remark> first = new HashMap<>();
         for (Remark remark : remarks.keySet().stream().filter(one -> one.topic() == Remark.Topic.NOT_UP).toList()) {
@@ -91,24 +93,24 @@ public record SearchStatistics(
         return remarks;
     }
 
-    /** Returns the number of executions with a remark. */
+    /** Returns the number of executions with the given remark. */
     public long count(Remark remark) {
         return remarks.getOrDefault(remark, 0L);
     }
 
-    /** Returns the number of undecided executions by the id of the invariant, without zeros. */
+    /** Returns the number of undecided executions by invariant id, omitting zero counts. */
     public SortedMap<String, Long> undecided() {
         SortedMap<String, Long> counts = new TreeMap<>();
         texts(Remark.Topic.UNDECIDED).forEach(id -> counts.put(id, count(new Remark(Remark.Topic.UNDECIDED, id))));
         return counts;
     }
 
-    /** Returns the sorted texts of the remarks on a topic. */
+    /** Returns the text of each remark on a topic, in sorted order. */
     public List<String> texts(Remark.Topic topic) {
         return topic.textsIn(remarks.keySet());
     }
 
-    /** Returns the number of executions that ended for a reason. */
+    /** Returns the number of executions that ended for the given reason. */
     public long count(ExecutionEnd end) {
         return ends.getOrDefault(end, 0L);
     }
@@ -117,7 +119,7 @@ public record SearchStatistics(
         return totalMillis / Math.max(1, ends.values().stream().mapToLong(Long::longValue).sum());
     }
 
-    /** Returns a summary in one line. */
+    /** Returns a one-line summary. */
     public String line() {
         String range = shortestMillis == longestMillis
                 ? ""

@@ -10,23 +10,24 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class SearchWorkers {
     private static final long POLL_MILLIS = 100;
-    /** The time that the workers have to finish their executions and save their failures after a stop. */
+    /** The time that the workers have to finish their executions and save their failures after a stop request. */
     private static final long GRACE_NANOS = 2_000_000_000L;
 
     private final Runnable onStop;
     private final AtomicReference<Long> stopNanos = new AtomicReference<>();
     private final AtomicReference<Throwable> crash = new AtomicReference<>();
 
-    /** @param onStop makes the workers end soon; it must not block */
+    /** @param onStop asks the workers to stop promptly; it must not block */
     public SearchWorkers(Runnable onStop) {
         this.onStop = onStop;
     }
 
     /**
-     * Runs the work on several threads, and waits until all have ended, or the grace period after a stop is over.
+     * Runs the work on several threads, and waits until all have finished or the grace period after a stop request
+     * expires.
      *
      * @param tick runs on the calling thread several times a second
-     * @throws IllegalStateException if a worker has thrown an exception, which is the cause
+     * @throws IllegalStateException if a worker threw an exception, which is attached as the cause
      */
     public void run(int jobs, Runnable work, Runnable tick) {
         CountDownLatch running = new CountDownLatch(jobs);
@@ -63,7 +64,7 @@ public final class SearchWorkers {
         }
     }
 
-    /** Tells the workers to end. Any thread may call this method. */
+    /** Asks the workers to stop. Any thread may call this method. */
     public void stop() {
         stopNanos.compareAndSet(null, WallClock.nanos());
         onStop.run();

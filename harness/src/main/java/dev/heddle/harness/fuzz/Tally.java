@@ -1,14 +1,14 @@
 package dev.heddle.harness.fuzz;
 
 /**
- * Counts of the executions of a search or of a part of it.
+ * Execution totals for all or part of a search.
  *
  * @param executions the number of executions that have started
- * @param deliveries the number of deliveries in the executions that are over
- * @param commands the number of clients' commands in these executions
+ * @param deliveries the number of deliveries in finished executions
+ * @param commands the number of client commands in these executions
  * @param replies the number of replies to clients in these executions
  * @param statistics the simulated time of these executions, and the reasons why they ended
- * @param nanos the duration of the search; that of the longest part if several parts ran at the same time
+ * @param nanos the duration of the search, or of the longest part if several parts ran at the same time
  */
 public record Tally(long executions, long deliveries, long commands, long replies, SearchStatistics statistics,
         long nanos) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * A sample of the activity of a thread and its process.
  *
- * @param wallNanos the time on the machine's clock
+ * @param wallNanos the wall-clock time
  * @param cpuNanos the CPU time that the thread has used
  * @param processCpuNanos the CPU time that the whole process has used
  * @param loadedClasses the number of classes that the process has loaded
@@ -31,23 +31,23 @@ record ThreadSample(
     private static final int STACK_DEPTH = 256;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    /** The state of a thread as far as it matters to a {@link Watchdog}. */
+    /** A thread's state, as far as a {@link Watchdog} is concerned. */
     enum Activity {
         RUNNING,
         LOADING_CLASSES,
-        /** Waits for a monitor, another thread or a time. */
+        /** Waiting for a monitor, another thread or a timeout. */
         WAITING,
-        /** Runs native code, which may compute or wait for input. */
+        /** Running native code, which may be computing or waiting for input. */
         NATIVE,
-        /** Stopped by a debugger, or waits for another worker. */
+        /** Stopped by a debugger, or waiting for another worker. */
         SUSPENDED
     }
 
     /**
-     * The use of the heap.
+     * Heap usage.
      *
      * @param allocatedBytes the memory that the thread has allocated
-     * @param collectorNanos the time that the garbage collectors of the process have taken
+     * @param collectorNanos the time that the process has spent in garbage collection
      */
     record Heap(long allocatedBytes, long collectorNanos) {}
 
@@ -97,7 +97,7 @@ record ThreadSample(
      * Returns the time since an earlier sample in which the thread could have made progress.
      *
      * <p>For a running thread, this is its CPU time. A waiting thread may depend on other threads, which need CPU time
-     * as well. So this is the CPU time of the process, or the wall-clock time if the process is idle.
+     * as well. In that case, this is the CPU time of the process, or the wall-clock time if the process is idle.
      */
     long chanceNanosSince(ThreadSample earlier) {
         long elapsed = wallNanos - earlier.wallNanos;

@@ -1,14 +1,14 @@
 package dev.heddle.harness.fuzz;
 
 /**
- * The only access of the engine to the machine's clock, for budgets, hangs and reports.
+ * The engine's only access to the system clock, for budgets, hang detection and reports.
  *
  * <p>Only summaries may depend on this clock, never choices or schedules.
  */
 public final class WallClock {
     private WallClock() {}
 
-    /** Returns the nanoseconds since a fixed but unknown moment. */
+    /** Returns the nanoseconds since a fixed but arbitrary origin. */
     public static long nanos() {
         return System.nanoTime();
     }

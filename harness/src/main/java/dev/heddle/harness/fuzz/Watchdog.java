@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 /**
  * Detects work that makes no progress, such as a handler that does not return or a test that does not end.
  *
- * <p>It measures CPU time, so a busy machine causes no false alarm. Loading classes is progress, and a thread that a
- * debugger has stopped does not hang. See {@link ThreadSample} for threads that wait.
+ * <p>It measures CPU time, so a busy machine causes no false alarms. Class loading counts as progress, and a thread
+ * suspended by a debugger is not considered hung. See {@link ThreadSample} for waiting threads.
  */
 public final class Watchdog {
     /** The step in which the target and its actor system are created. */
@@ -25,10 +25,10 @@ public final class Watchdog {
 
     private static final long DEFAULT_LIMIT_NANOS = 10_000_000_000L;
 
-    /** The factor by which work of many steps may take longer than one handler. */
+    /** The time limit for multi-step work, as a multiple of the limit for one handler. */
     private static final int MANY_STEPS = 3;
 
-    /** The memory that work has to allocate before the time of the garbage collector counts as its own. */
+    /** The amount of memory that the work must allocate before garbage collection time is charged to it. */
     private static final long FILLS_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private final Thread first;
@@ -44,14 +44,17 @@ public final class Watchdog {
     /**
      * A measure of the progress of some work.
      *
-     * @param position a number that changes with each advance, and is 0 while nothing runs
+     * @param position a number that changes whenever the work advances, and is 0 while nothing runs
      * @param limit returns the limit for the work at a position
-     * @param spansSteps true for work of many steps, such as a test. Only the CPU time of its own threads counts, as
-     *     they wait for each other all the time.
+     * @param spansSteps true for multi-step work, such as a test. Only the CPU time of its own threads counts, as
+     *     they constantly wait for each other.
      */
     public record Progress(LongSupplier position, LongFunction<Limit> limit, boolean spansSteps) {
 
-        /** @param steps a number that changes with each step; 0 between steps, {@link #OPENING} while a target opens */
+        /**
+         * @param steps a number that changes with each step; 0 between steps, {@link #OPENING} while a target is being
+         *     opened
+         */
         static Progress ofSteps(LongSupplier steps) {
             Limit handler = Limit.ofStep("a handler has been running", "make the handler return: it loops, or waits"
                     + " for something that cannot happen while it runs; if it only needs more time, start the JVM"
@@ -64,18 +67,18 @@ public final class Watchdog {
     }
 
     /**
-     * The CPU time that some work may take, and the words that report an excess.
+     * A CPU time limit, and the message to report if it is exceeded.
      *
-     * @param activity a clause that the time completes, such as "a handler has been running"
+     * @param activity a clause to which the duration is appended, such as "a handler has been running"
      */
     public record Limit(long nanos, String activity, String remedy) {
 
-        /** Returns the limit of one step. */
+        /** Returns the limit for one step. */
         public static Limit ofStep(String activity, String remedy) {
             return new Limit(stepLimitNanos(), activity, remedy);
         }
 
-        /** Returns the limit of longer work, such as a whole test. */
+        /** Returns the limit for longer work, such as a whole test. */
         public static Limit ofManySteps(String activity, String remedy) {
             return ofStep(activity, remedy).times(MANY_STEPS);
         }
@@ -93,12 +96,12 @@ public final class Watchdog {
         }
     }
 
-    /** Creates a watchdog of single steps; see {@link Progress#ofSteps}. */
+    /** Creates a watchdog for individual steps; see {@link Progress#ofSteps}. */
     public Watchdog(Thread first, LongSupplier steps) {
         this(first, Progress.ofSteps(steps), ThreadSample::of);
     }
 
-    /** @param first the thread that the work begins in; an execution may go on in others */
+    /** @param first the thread that the work starts on; an execution may continue on other threads */
     Watchdog(Thread first, Progress progress, Function<Thread, ThreadSample> sampler) {
         this.first = first;
         this.progress = progress;
@@ -112,7 +115,7 @@ public final class Watchdog {
                 () -> HookError.wrong(PROPERTY, "must be a positive duration, was '" + given + "'; " + Durations.FORM));
     }
 
-    /** Runs a wait for another worker or process, whose time does not count as that of the calling thread. */
+    /** Waits for another worker or process, without charging the time to the calling thread. */
     public static <T> T excusing(Supplier<T> wait) {
         boolean outermost = ThreadSample.EXCUSED.add(Thread.currentThread().getId());
         try {
@@ -153,7 +156,7 @@ public final class Watchdog {
         return blocked ? blockedOnRealLock() : limit.exceededBy(thread);
     }
 
-    /** Reports a limit of Heddle. A thread that needs a simulated lock is suspended before it can block. */
+    /** Reports a Heddle limitation. A thread that needs a simulated lock is suspended before it can block. */
     private UncontrolledBehavior blockedOnRealLock() {
         return new UncontrolledBehavior(
                 "a thread needs a JDK lock that a waiting thread holds, and that Heddle does not simulate",
@@ -165,7 +168,7 @@ public final class Watchdog {
         allocatedBytes += sample.heap().allocatedBytes() - last.heap().allocatedBytes();
         spentNanos += withWaiting ? sample.chanceNanosSince(last) : Math.max(0, sample.cpuNanos() - last.cpuNanos());
         if (allocatedBytes > FILLS_HEAP_BYTES && sample.heap().allocatedBytes() != last.heap().allocatedBytes()) {
-            // Collectors report the time on the wall clock, which grows with the load of the machine.
+            // Garbage collectors report wall-clock time, which grows with machine load.
             spentNanos += Math.min(sample.heap().collectorNanos() - last.heap().collectorNanos(),
                     sample.processCpuNanos() - last.processCpuNanos());
         }

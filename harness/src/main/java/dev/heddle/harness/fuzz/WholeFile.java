@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Writes a file as a draft, which is then renamed. So a reader finds either the old or the new content, even if the
+ * Writes to a temporary file and then renames it, so a reader sees either the old or the new content, even if the
  * process is killed, the disk is full, or another process writes the same file.
  */
 public final class WholeFile {
@@ -36,18 +36,18 @@ public final class WholeFile {
         }
     }
 
-    /** Returns true for a file that is being written, or that a killed process has left. */
+    /** Returns true for a file that is being written, or that a killed process left behind. */
     public static boolean isDraft(Path file) {
         return file.getFileName().toString().startsWith(DRAFT);
     }
 
-    /** Claims a free name. A process id would not be unique, because containers can share a directory. */
+    /** Claims an unused name. A process id would not be unique, because containers can share a directory. */
     private static Path createDraft(Path file) throws IOException {
         for (int number = 1;; number++) {
             try {
                 return Files.createFile(file.resolveSibling(DRAFT + number));
             } catch (FileAlreadyExistsException taken) {
-                // The next number is tried.
+                // Try the next number.
             }
         }
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** The executions of one thread of a search, on its own coordinator and target. */
+/** A worker that runs one search thread's executions, with its own coordinator and target. */
 final class Worker {
     private final SearchOptions options;
     private final Heartbeat heartbeat = new Heartbeat();
@@ -63,7 +63,7 @@ final class Worker {
         }
     }
 
-    /** Returns the current execution as a failure. Other threads may call this only while the worker hangs. */
+    /** Returns the current execution as a failure. Other threads may call this only while the worker is hung. */
     private FailingExecution find(Outcome outcome) {
         Header h = options.header();
         try {
@@ -83,10 +83,9 @@ final class Worker {
     }
 
     /**
-     * Aborts the current execution, and returns it as a failure. Leaves out the events if creating their texts hangs as
-     * well.
+     * Aborts the current execution, and returns it as a failure. Omits the events if formatting them also hangs.
      *
-     * @param upcoming the number that the failure gets if the worker hangs before its first execution
+     * @param upcoming the number assigned to the failure if the worker hangs before its first execution
      */
     FailingExecution hung(UncontrolledBehavior uncontrolled, long upcoming) {
         Outcome outcome = new Outcome.Unsupported(uncontrolled);
@@ -103,7 +102,7 @@ final class Worker {
         }
     }
 
-    /** Returns true if the worker has begun its first execution. */
+    /** Returns true if the worker has started its first execution. */
     boolean hasBegun() {
         return current >= 0;
     }

@@ -41,7 +41,7 @@ public final class Replayer implements AutoCloseable {
             return event;
         }
 
-        /** Returns a suggestion of the most similar name, to append to the message. */
+        /** Returns a hint that suggests the most similar name, to append to the message. */
         public String hint() {
             return hint;
         }

@@ -68,7 +68,7 @@ public final class World {
     TargetSystem system;
     private long seed;
 
-    /** The node whose view was read last in this step, and that view. All invariants read the same node. */
+    /** The node whose view was most recently read in this step, and that view. All invariants read the same node. */
     private Node viewed;
     private NodeView view;
 

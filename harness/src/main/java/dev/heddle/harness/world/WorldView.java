@@ -13,7 +13,10 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Remark;
 import java.util.List;
 
-/** A world as its invariants read it. Each monitor has its own, which records whether it got any data to check. */
+/**
+ * A world as its invariants see it. Each monitor has its own view, which records whether the monitor received any data
+ * to check.
+ */
 public final class WorldView implements Cluster {
     private final World world;
     private boolean looked;

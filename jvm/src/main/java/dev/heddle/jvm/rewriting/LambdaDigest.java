@@ -21,7 +21,7 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** A checksum of a lambda's code. It depends neither on the lambda's position nor on other code of its class. */
+/** A checksum of a lambda's code. It depends neither on the lambda's position nor on other code in its class. */
 public final class LambdaDigest {
     private final ClassNode owner = new ClassNode();
     private final Set<MethodNode> visited = new HashSet<>();
@@ -29,7 +29,7 @@ public final class LambdaDigest {
 
     private LambdaDigest() {}
 
-    /** Returns eight hexadecimal digits for the method that a compiler has made of a lambda. */
+    /** Returns eight hexadecimal digits for the method that the compiler generated for a lambda. */
     public static String of(Method lambda) {
         LambdaDigest digest = new LambdaDigest();
         Class<?> type = lambda.getDeclaringClass();

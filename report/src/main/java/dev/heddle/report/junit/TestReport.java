@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param name the name of the suite and its file
  */
 public record TestReport(String name, List<Case> cases) {
-    /** The result of a case. A skipped case has neither passed nor failed. */
+    /** The result of a test case. A skipped case has neither passed nor failed. */
     public enum Status {
         PASSED,
         FAILED,

@@ -45,7 +45,7 @@ public sealed interface Section permits Section.Table, Section.Notes, Section.Li
         }
     }
 
-    /** Links to files beside the page, each with its description. */
+    /** Links to files next to the page, each with its description. */
     record Links(String title, Map<String, String> files) implements Section {
         @Override
         public String body() {

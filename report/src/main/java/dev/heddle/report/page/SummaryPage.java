@@ -9,15 +9,15 @@ import java.util.stream.Collectors;
 
 /** The summary of a run as one HTML file: its results, which can be filtered, and sections about its coverage. */
 public record SummaryPage(Heading heading, List<Result> results, List<Section> sections) {
-    /** @param subject the target in a few words */
+    /** @param subject a short description of the target */
     public record Heading(String subject, String headline, boolean passed) {}
 
     /**
      * The result of one test, or one failure of a scenario.
      *
-     * @param link its report relative to this page, or null
-     * @param message the words after its name, such as {@code fails in 8 of 30 schedules}
-     * @param cause one line that stands for the details until they are unfolded
+     * @param link the path to its report, relative to this page, or null
+     * @param message the text after its name, such as {@code fails in 8 of 30 schedules}
+     * @param cause a one-line summary shown until the details are expanded
      */
     public record Result(String outcome, String name, String link, String message, String cause, List<String> details) {
         private String html() {

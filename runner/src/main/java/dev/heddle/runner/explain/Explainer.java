@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** The explanations, traces and report pages of a scenario's schedules. A stop abandons the work on them. */
+/**
+ * The explanations, traces and report pages of a scenario's schedules. Work on them is abandoned if the run is stopped.
+ */
 public record Explainer(RunContext context, ResolvedTarget target, RunFiles files) {
     /** The file name of the primary failure's page. */
     public static final String PAGE = "report.html";
@@ -26,12 +28,12 @@ public record Explainer(RunContext context, ResolvedTarget target, RunFiles file
      */
     public record Shown(String name, Schedule schedule, Path file) {}
 
-    /** Returns the explanation that a violation has if the run is stopped first. */
+    /** Returns the placeholder used if the run is stopped before a violation is explained. */
     public static Explanation interrupted(Violation violation) {
         return Explanation.untold(violation, "the run was interrupted");
     }
 
-    /** Explains a violation, and tells the listener at once. */
+    /** Explains a violation, and notifies the listener immediately. */
     public Explanation explain(Schedule schedule, Violation violation) {
         Explanation explanation =
                 context.unlessStopped(() -> target.explanation(schedule, violation)).orElse(interrupted(violation));

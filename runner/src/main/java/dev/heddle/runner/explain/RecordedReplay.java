@@ -16,7 +16,7 @@ public record RecordedReplay(RecordedExecution execution, Replay.Result result) 
      * Replays a schedule.
      *
      * @param name the name of the execution on the page
-     * @param explanation the explanation of the schedule, or null to work it out
+     * @param explanation the explanation of the schedule, or null to compute it
      * @throws UncontrolledException if a handler hangs
      */
     public static RecordedReplay of(String name, Schedule schedule, ResolvedTarget resolved, Explanation explanation) {

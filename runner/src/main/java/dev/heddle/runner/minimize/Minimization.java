@@ -119,7 +119,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         return new Schedule(header, execution.schedule().events());
     }
 
-    /** Reports progress, saves the best schedule so far, and notices candidates that hang. */
+    /** Reports progress, saves the best schedule so far, and detects candidates that hang. */
     private final class ProgressListener implements MinimizerListener {
         private final Schedule from;
         private final ScheduleOrigin origin;

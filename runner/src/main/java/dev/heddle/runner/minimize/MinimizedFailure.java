@@ -12,15 +12,15 @@ import java.util.List;
 /**
  * The result of minimizing a schedule.
  *
- * @param minimized null if minimizing was refused
+ * @param minimized null if the schedule could not be minimized
  * @param schedule the saved schedule, or null
  * @param others the other violations that occurred
- * @param refusal the reason why minimizing was refused, or null
+ * @param refusal the reason it could not be minimized, or null
  */
 public record MinimizedFailure(
         Minimized minimized, Path schedule, Explanation explanation, List<Other> others, Verification verification,
         Refusal refusal) {
-    /** An execution with another violation. Its file is null if it could not be saved. */
+    /** An execution with a different violation. Its file is null if it could not be saved. */
     public record Other(Execution execution, Path file) {}
 
     /**
@@ -40,7 +40,7 @@ public record MinimizedFailure(
         return schedule != null && minimized != null && !verification.failed();
     }
 
-    /** Returns a note in parentheses if minimizing has ended early, and otherwise an empty string. */
+    /** Returns a note in parentheses if minimization ended early, or an empty string otherwise. */
     public String earlyEnd() {
         return switch (minimized.ending()) {
             case DONE -> "";
@@ -54,7 +54,7 @@ public record MinimizedFailure(
         return refusal != null ? refusal.exit() : verification.exit();
     }
 
-    /** Returns a {@linkplain #replayable replayable} schedule as a part of a report page. */
+    /** Returns a {@linkplain #replayable replayable} schedule for display on a report page. */
     public Explainer.Shown shown() {
         return new Explainer.Shown("minimized", minimized.execution().schedule(), schedule);
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
  * any stage is called, and it has a usable result after each stage.
  */
 public interface Counterexample {
-    /** Returns the file of the schedule, or null if the schedule could only be printed. */
+    /** Returns the schedule file, or null if the schedule could only be printed. */
     Path schedule();
 
     /** Replays the schedule, unless the run was stopped. Returns false if the later stages do not apply. */
@@ -16,7 +16,7 @@ public interface Counterexample {
     /** Looks for a shorter schedule with the same failure, and saves it. */
     void minimize();
 
-    /** Works out the explanation of the shortest schedule. */
+    /** Computes the explanation of the shortest schedule. */
     void explain();
 
     /** Saves the report page. */

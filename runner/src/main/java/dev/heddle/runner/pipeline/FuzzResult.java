@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * The result of a search.
- * @param evidence the facts that decide the verdict if there is no failure
- * @param failures the failures in the order of their executions
+ * @param evidence the facts that determine the verdict if there is no failure
+ * @param failures the failures in execution order
  */
 public record FuzzResult(
         FuzzRun.Plan plan, ScenarioSearch.Result search, List<ScenarioFailure> failures, SearchEvidence evidence) {
@@ -32,12 +32,12 @@ public record FuzzResult(
         return plan.options();
     }
 
-    /** Returns the page about the primary failure, or null. */
+    /** Returns the report page for the primary failure, or null. */
     public Path report() {
         return primary().map(ScenarioFailure::page).orElse(null);
     }
 
-    /** Returns the failure that decides the result of the run, if there is one. */
+    /** Returns the failure that determines the result of the run, if there is one. */
     public Optional<ScenarioFailure> primary() {
         return primary(failures);
     }
@@ -65,7 +65,7 @@ public record FuzzResult(
         return primary().map(ScenarioFailure::exit).orElseGet(() -> Verdict.ofSearch(evidence).exit());
     }
 
-    /** Returns the result of a search that has no failures, or only accepted ones, in a few words. */
+    /** Returns a short summary of a search that found no failures, or only accepted ones. */
     public String conclusion() {
         return search.tally().statistics().causes().isEmpty() ? "no violation" : "no other violation";
     }
@@ -86,7 +86,9 @@ public record FuzzResult(
         return new UsageException(failing.error().getMessage() + schedule, failing.error());
     }
 
-    /** Returns lines about the extent of the search: its simulated time, and what it left unchecked or undecided. */
+    /**
+     * Returns lines describing what the search covered: its simulated time, and what it left unchecked or undecided.
+     */
     public List<String> reach() {
         List<String> lines = new ArrayList<>(List.of(search.tally().statistics().line()));
         if (exit() == ExitCode.OK && (options().run().limits().timed() || !idleFaults().isEmpty())) {
@@ -114,12 +116,12 @@ public record FuzzResult(
         return new Caveats(remarks);
     }
 
-    /** Returns everything that the search could not test, in words. */
+    /** Returns descriptions of everything that the search could not test. */
     public List<String> notCovered() {
         return Stream.concat(evidence.gaps().stream(), caveats().notCovered().stream()).toList();
     }
 
-    /** Returns the names of the faults that were switched on, but never acted on the target. */
+    /** Returns the names of the faults that were enabled but never affected the target. */
     public List<String> idleFaults() {
         return Faults.ids(options().settings().faults()).stream()
                 .filter(fault -> !search.tally().statistics().texts(Remark.Topic.FAULT).contains(fault)).toList();

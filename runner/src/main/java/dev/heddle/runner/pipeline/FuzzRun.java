@@ -16,15 +16,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The run of a scenario: its search, and then the {@link Pipeline} for its failures.
+ * A scenario run: its search, and then the {@link Pipeline} for its failures.
  *
- * @param plan the options of the search and of minimizing
+ * @param plan the search and minimization options
  */
 public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files, Plan plan) {
     /**
      * The options of a run.
      *
-     * @param minimizing the limits of minimizing each failure, or null to keep finds as they are
+     * @param minimizing the limits for minimizing each failure, or null to keep failures as they are
      * @param distribution divides the search among processes
      * @param accepted the failures that are only counted
      */

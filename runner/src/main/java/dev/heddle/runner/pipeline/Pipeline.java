@@ -7,11 +7,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The stages after a search, for scenarios and for existing tests: verify, minimize, explain and save. Neither a stop
- * nor an error in the last three stages loses a failure.
+ * The stages after a search, for scenarios and for existing tests: verify, minimize, explain and save. No failure is
+ * lost if the run is stopped or one of the last three stages hits an error.
  *
  * @param stopped returns true if the run has to end early
- * @param notes receives a line about each stage that has failed
+ * @param notes receives a message for each stage that fails
  */
 public record Pipeline(BooleanSupplier stopped, Consumer<String> notes) {
     /**

@@ -22,11 +22,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A failing execution of a scenario, with the results of the stages that it has passed. */
+/** A failing execution of a scenario, with the results of the stages that it has completed. */
 public final class ScenarioFailure implements Counterexample {
     private final FuzzRun run;
     private final FailingExecution failing;
-    /** All failures of the run, among which this one is numbered. */
+    /** All failures in the run, used to number this one. */
     private final List<ScenarioFailure> all;
     private final Explainer explainer;
     private Path schedule;
@@ -95,7 +95,7 @@ public final class ScenarioFailure implements Counterexample {
         return verification;
     }
 
-    /** Returns the result of minimizing, or null if that was not tried. */
+    /** Returns the minimization result, or null if minimization was not attempted. */
     public MinimizedFailure minimized() {
         return minimized;
     }
@@ -124,12 +124,12 @@ public final class ScenarioFailure implements Counterexample {
         return uncontrolled() != null && uncontrolled().exceedsLimit();
     }
 
-    /** Returns the error of the scenario's own code, or null. */
+    /** Returns the error in the scenario's own code, or null. */
     public HookError error() {
         return failing.outcome() instanceof Outcome.Faulty faulty ? faulty.error() : null;
     }
 
-    /** Returns one line about uncontrolled behavior, in the search or in the verifying replay, or null. */
+    /** Returns a one-line description of uncontrolled behavior in the search or in the verification replay, or null. */
     public String rejection() {
         return uncontrolled() != null ? uncontrolled().what() : verification.rejection();
     }
@@ -162,12 +162,12 @@ public final class ScenarioFailure implements Counterexample {
         return run.context().verifier().command(shortest());
     }
 
-    /** Returns the violation of the {@link #shortest} schedule. */
+    /** Returns the violation in the {@link #shortest} schedule. */
     public Violation shortestViolation() {
         return shortened() ? minimized.minimized().execution().violation() : violation();
     }
 
-    /** Returns the verdict on the violated property, or on the whole scenario if the failure is no violation. */
+    /** Returns the verdict on the violated property, or on the whole scenario if the failure is not a violation. */
     TestVerdict verdict() {
         String message = violation() != null ? shortestViolation().detail()
                 : error() != null ? error().getMessage() : uncontrolled().what();

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The summary page of a scenario's search: its failures, and what it has covered. */
+/** The summary page of a scenario's search: its failures, and what it covered. */
 public record ScenarioSummary(FuzzResult result) {
     /** Saves the page, and the file for JaCoCo's tools. Returns the page, or null if it could not be written. */
     public Path saveIn(RunFiles files) {
@@ -39,7 +39,7 @@ public record ScenarioSummary(FuzzResult result) {
                 directory -> new RunSummary(result.verdicts(), directory).page(heading(), sections()));
     }
 
-    /** Returns the line that leads from the terminal to the saved page. */
+    /** Returns the terminal line that points the user to the saved page. */
     public String pointer(Path page) {
         ReachedCode code = result.search().code();
         return (code.sources().isEmpty() ? "what was covered" : code.summary()) + ": see "

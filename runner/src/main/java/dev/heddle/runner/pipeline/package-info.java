@@ -1,2 +1,2 @@
-/** The order of the five stages, and the run of a scenario through them. */
+/** The pipeline that runs a scenario through the five stages in order. */
 package dev.heddle.runner.pipeline;

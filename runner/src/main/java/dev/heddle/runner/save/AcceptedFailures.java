@@ -22,16 +22,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The failures that a team knows of, and that do not fail its build. Their file has a line with the name of each test
- * or scenario, and a line for each of its failure signatures. A test also has an indented schedule in which it fails.
+ * Known failures that do not fail the build. The file contains a line with the name of each test
+ * or scenario, and a line for each of its failure signatures. A test's entry also includes an indented schedule in
+ * which it fails.
  *
- * @param entries the entries by the names of their tests and scenarios
- * @param growing true if all violations and flaky tests are accepted, because they are going to be listed
+ * @param entries the entries by test or scenario name
+ * @param growing true if all violations and flaky tests are accepted, because they are about to be added to the file
  */
 public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, boolean growing) {
     public static final AcceptedFailures NONE = new AcceptedFailures(null, Collections.emptySortedMap(), false);
 
-    /** The default name of the file, among the regression schedules. */
+    /** The default file name, in the regression schedule directory. */
     public static final String FILE_NAME = "accepted-failures.txt";
 
     private static final String INDENT = "    ";
@@ -43,7 +44,7 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
             """;
 
     /**
-     * The entry of one test or scenario.
+     * The entry for one test or scenario.
      *
      * @param failures the {@linkplain FailureSignature signatures} of its failures
      * @param order the text of its schedule; empty if it has none
@@ -117,15 +118,16 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
     /**
      * Adds the accepted failures of a run to the file, and removes the tests that are fixed. Keeps all other entries.
      *
-     * @param locked a directory of the build, whose lock keeps its other JVMs from updating the file at the same time
-     * @return a line for the user
+     * @param locked a build directory that is locked to keep the build's other JVMs from updating the file at the same
+     *     time
+     * @return a message for the user
      */
     public String update(List<TestVerdict> verdicts, Path locked) {
         return DirectoryLock.during(locked, () -> update(verdicts));
     }
 
     private String update(List<TestVerdict> verdicts) {
-        // Another JVM of the same build may have added its tests since this one has read the file.
+        // Another JVM in the same build may have added its tests since this one read the file.
         SortedMap<String, Entry> updated = read(file, false).entries;
         try {
             for (TestVerdict verdict : verdicts) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps a search's finds on disk while it runs. */
+/** Keeps a search's failures on disk while it runs. */
 public final class CounterexampleFiles {
     private final RunFiles files;
     private List<Saved> saved = List.of();
@@ -20,7 +20,7 @@ public final class CounterexampleFiles {
         this.files = files;
     }
 
-    /** Updates the files to match the given finds: writes changed finds and deletes obsolete files. */
+    /** Updates the files to match the given failures: writes those that changed and deletes obsolete files. */
     public List<Saved> save(List<FailingExecution> failures) {
         List<Saved> now = new ArrayList<>();
         for (FailingExecution failing : failures) {

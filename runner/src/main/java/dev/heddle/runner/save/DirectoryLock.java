@@ -9,18 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** The lock with which the JVMs of a build take turns in updating their common files. */
+/** The lock that serializes updates to the files shared by a build's JVMs. */
 public final class DirectoryLock {
     public interface Change {
-        /** Changes files, and returns a line for the user. */
+        /** Changes files, and returns a message for the user. */
         String make() throws IOException;
     }
 
     private DirectoryLock() {}
 
-    /** Makes a change while no other thread or process holds the directory's lock, and returns its line. */
+    /** Makes a change while no other thread or process holds the directory's lock, and returns the change's message. */
     public static String during(Path path, Change change) {
-        // A JVM can lock a file only once. The monitor is of the JDK, because sbt loads Heddle for each project.
+        // A JVM can lock a file only once. Synchronize on a JDK class, because sbt loads Heddle once per project.
         synchronized (FileLock.class) {
             try (FileChannel lock = FileChannel.open(Files.createDirectories(path).resolve(".lock"),
                     StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The files of one run. If its directory cannot be written any more, the system's temporary directory is used; if that
+ * The files of one run. If its directory is no longer writable, the system's temporary directory is used; if that
  * fails too, schedules are printed, so that no failure is lost.
  */
 public final class RunFiles {
@@ -41,7 +41,7 @@ public final class RunFiles {
     }
 
     /**
-     * Returns the files of a run in a new directory below {@code out}, which is made when the first file is written.
+     * Returns the files of a run in a new directory under {@code out}, which is created when the first file is written.
      *
      * @throws UsageException if no file can be written there
      */
@@ -50,7 +50,7 @@ public final class RunFiles {
     }
 
     /**
-     * Returns the directory of the option {@code --out}, which need not exist yet.
+     * Returns the {@code --out} directory, which need not exist yet.
      *
      * @throws UsageException if no file can be written there
      */
@@ -71,7 +71,7 @@ public final class RunFiles {
     }
 
     /**
-     * Deletes the {@link EarlierResults} with certain names from a directory.
+     * Deletes the {@link EarlierResults} with matching names from a directory.
      *
      * @throws UsageException if that fails
      */
@@ -85,7 +85,7 @@ public final class RunFiles {
     }
 
     /**
-     * Deletes a file from the directories of earlier runs with this target, these bugs and this seed.
+     * Deletes a file from the directories of earlier runs with the same target, bugs and seed.
      *
      * @throws UsageException if that fails
      */
@@ -99,7 +99,7 @@ public final class RunFiles {
         }
     }
 
-    /** Returns the files of a run in exactly this directory; files of earlier runs are replaced. */
+    /** Returns the files of a run in exactly this directory; files from earlier runs are replaced. */
     public static RunFiles in(Path directory, Header header, Consumer<String> notes) {
         return new RunFiles(notes, header, directory, directory);
     }
@@ -117,7 +117,7 @@ public final class RunFiles {
         return file;
     }
 
-    /** Saves a schedule under the next unused name that begins with this word. */
+    /** Saves a schedule under the next unused name that starts with the given prefix. */
     public Path saveNext(String word, String content) {
         return saveSchedule(name(word, used.merge(word, 1, Integer::sum) - 1, ".schedule"), content);
     }
@@ -132,7 +132,7 @@ public final class RunFiles {
         return save(name, content.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Saves a file that a failure can do without, so an error is only noted. Returns the file, or null. */
+    /** Saves a nonessential file, so an error only produces a note. Returns the file, or null. */
     public Path saveOptional(String name, Supplier<Optional<String>> content) {
         try {
             return content.get().map(text -> save(name, text)).orElse(null);
@@ -147,7 +147,7 @@ public final class RunFiles {
         return write(name, directory -> content);
     }
 
-    /** Saves a file whose content has paths relative to its directory. Returns it, or null if that failed. */
+    /** Saves a file that contains paths relative to its directory. Returns it, or null if that failed. */
     public Path saveRelative(String name, Function<Path, String> content) {
         return write(name, directory -> content.apply(directory).getBytes(StandardCharsets.UTF_8));
     }
@@ -163,7 +163,7 @@ public final class RunFiles {
         }
     }
 
-    /** Continues in a new directory that only this user can read. Returns false if that fails, or was done before. */
+    /** Switches to a new directory that only this user can read. Returns false if that fails, or was done before. */
     private boolean moveToTemporaryDirectory() {
         if (elsewhere) {
             return false;

@@ -30,7 +30,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     public static final String SUMMARY = "index.html";
     private static final String MARKDOWN = "summary.md";
 
-    /** The number of tests that the Markdown explains. The comment of a pull request has a limited size. */
+    /** The maximum number of tests explained in the Markdown, because pull request comments are limited in size. */
     private static final int MAX_EXPLAINED = 20;
 
     /** Returns a line such as {@code 214 tests, 100 schedules each: 1 flaky, 213 passed}. */
@@ -62,7 +62,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
                         + Quantity.of(several.size()) + " in " + range;
     }
 
-    /** Returns a warning if the time budget has left concurrent tests only the default schedule. */
+    /** Returns a warning if the time budget limited concurrent tests to the default schedule. */
     public static Optional<String> neglect(List<TestVerdict> verdicts) {
         return Optional.of(verdicts.stream().filter(verdict -> verdict.executions().neglected()).count())
                 .filter(count -> count > 0)
@@ -70,7 +70,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
                         + " ran in a second schedule, so races may have been missed; give the run more time");
     }
 
-    /** Deletes the page and the Markdown of an earlier run. */
+    /** Deletes an earlier run's summary page and Markdown file. */
     public static void deleteSummary(Path out) {
         RunFiles.deleteEarlier(out, List.of(SUMMARY, MARKDOWN)::contains);
     }
@@ -100,13 +100,13 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         return verdicts.stream().filter(verdict -> verdict.outcome() == outcome).count();
     }
 
-    /** Writes the page about existing tests, and returns its file. */
+    /** Writes the summary page for existing tests, and returns its file. */
     public Path writePage(Verdict ofRun) throws IOException {
         String page = page(new SummaryPage.Heading("existing tests", summary(), ofRun.passed()), List.of());
         return WholeFile.write(Files.createDirectories(out).resolve(SUMMARY), page);
     }
 
-    /** Returns the page that ranks the failures by their frequency. */
+    /** Returns the page that ranks the failures by frequency. */
     public String page(SummaryPage.Heading heading, List<Section> sections) {
         List<SummaryPage.Result> results = verdicts.stream()
                 .sorted(Comparator.comparing(TestVerdict::outcome).thenComparingDouble(
@@ -128,7 +128,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
                         .replace(File.separatorChar, '/');
     }
 
-    /** Writes the XML file of one class. An accepted test appears as skipped, with the reason. */
+    /** Writes the XML file for one class. An accepted test appears as skipped, with the reason. */
     public static void writeXml(List<TestVerdict> ofClass, Path directory) throws IOException {
         if (!ofClass.isEmpty()) {
             new TestReport(ofClass.get(0).className(), ofClass.stream().map(RunSummary::testCase).toList())

@@ -30,9 +30,9 @@ public record ShardResult(int module, Shard shard, List<TestVerdict> verdicts, S
     private static final int VERSION = 1;
 
     /**
-     * The data with which {@code merge} completes the search of a scenario.
+     * The data that {@code merge} needs to complete a scenario's search.
      *
-     * @param arguments the target and options of {@code fuzz}. They may come from a stranger, so check them first.
+     * @param arguments the target and options of {@code fuzz}. They may be untrusted, so validate them first.
      * @param settings the settings that all shards must have in common, by name
      */
     public record Search(List<String> arguments, SortedMap<String, String> settings, Tally tally) {
@@ -47,29 +47,29 @@ public record ShardResult(int module, Shard shard, List<TestVerdict> verdicts, S
         verdicts = List.copyOf(verdicts);
     }
 
-    /** Creates the result of existing tests. */
+    /** Creates a result for existing tests. */
     public ShardResult(int module, Shard shard, List<TestVerdict> verdicts) {
         this(module, shard, verdicts, null);
     }
 
-    /** Returns true for a {@linkplain Shard#fileName name} of a result file. */
+    /** Returns true if this is the {@linkplain Shard#fileName name} of a result file. */
     public static boolean isName(String name) {
         return name.matches("result-[0-9]+-of-[0-9]+\\.json");
     }
 
-    /** Returns the content of the file in a directory. */
+    /** Returns the file content, with paths relative to the given directory. */
     public String json(Path directory) {
         return new JsonMapper(directory).write(new Json().put("version", VERSION).put("result", this)) + "\n";
     }
 
     /** Writes the file into a directory that earlier runs may have used, and returns it. */
     public Path write(Path directory) throws IOException {
-        // The result of an earlier run with another number of shards would count twice.
+        // The result of an earlier run with a different number of shards would count twice.
         EarlierResults.delete(directory, name -> isName(name) && !name.endsWith("-of-" + shard.of() + ".json"));
         return WholeFile.write(Files.createDirectories(directory).resolve(shard.fileName()), json(directory));
     }
 
-    /** @throws UsageException if the file is unreadable or malformed, or has another version */
+    /** @throws UsageException if the file is unreadable or malformed, or has a different version */
     public static ShardResult read(Path file) {
         try {
             Map<String, Object> json = JsonMapper.parse(Files.readString(file));

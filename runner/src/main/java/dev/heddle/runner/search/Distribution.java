@@ -13,7 +13,7 @@ public interface Distribution {
     /** Runs all executions in this process. */
     Distribution NONE = options -> new LocalQueue(options, 0, 1);
 
-    /** Returns the distribution that runs every N-th execution, beginning with the K-th. */
+    /** Returns the distribution that runs every N-th execution, starting with the K-th. */
     static Distribution of(Shard shard) {
         return new Distribution() {
             @Override
@@ -31,7 +31,7 @@ public interface Distribution {
     /** Returns the queue of this process's executions. */
     ExecutionQueue queue(SearchOptions options);
 
-    /** Publishes the counts of this process so far. Returns a line about each process, for the terminal. */
+    /** Publishes this process's counts so far. Returns one status line per process, for the terminal. */
     default List<String> processes(Tally own) {
         return List.of();
     }
@@ -42,14 +42,14 @@ public interface Distribution {
     }
 
     /**
-     * Returns a sentence about executions that the search needed but no process has reported, with the fix. Such a
-     * search must not pass. Call it after {@link #total}, for a search without a failure.
+     * Returns a message about executions that the search needed but no process has reported, with the fix. Such a
+     * search must not pass. Call this method after {@link #total}, if the search found no failure.
      */
     default Optional<String> lostExecutions() {
         return Optional.empty();
     }
 
-    /** Returns true if {@link #total} covers only a part of the search, because the parts are merged later. */
+    /** Returns true if {@link #total} covers only one shard of the search, because the shards are merged later. */
     default boolean isPart() {
         return false;
     }

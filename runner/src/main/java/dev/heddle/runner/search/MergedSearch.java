@@ -22,7 +22,7 @@ public final class MergedSearch implements Distribution {
     private Optional<String> lost = Optional.empty();
 
     /**
-     * @param notes receives a remark if a shard is missing, but another has a failure
+     * @param notes receives a note if a shard is missing, but another has a failure
      * @throws UsageException if the shards do not belong to one search with these settings
      */
     public MergedSearch(MergedResults shards, SearchPlan settings, Consumer<String> notes) {
@@ -58,7 +58,7 @@ public final class MergedSearch implements Distribution {
         return verdicts.stream().map(one -> one.executions().firstFailed()).filter(Objects::nonNull).sorted().toList();
     }
 
-    /** Returns true if a shard has a failure or has used up its budget. A time limit may leave it one execution. */
+    /** Returns true if a shard found a failure or used up its budget. With a time limit, one execution is enough. */
     private static boolean isComplete(ShardResult result, SearchOptions options) {
         long assigned = Math.floorDiv(options.executions() - result.shard().number(), result.shard().of()) + 1;
         long needed = options.timeNanos() == Long.MAX_VALUE ? assigned : Math.min(1, assigned);

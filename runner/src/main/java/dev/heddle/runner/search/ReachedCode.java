@@ -7,11 +7,11 @@ import dev.heddle.harness.schedule.Quantity;
 import java.util.List;
 
 /**
- * The code that the executions of this process have run.
+ * The code that this process's executions have covered.
  *
  * @param growing true if the second half of the executions may have reached new branches, which are sampled in real
  *     time
- * @param executionData the contents of JaCoCo's file
+ * @param executionData the contents of the JaCoCo data file
  */
 public record ReachedCode(List<SourceFile> sources, boolean growing, byte[] executionData, List<Remark> remarks) {
     static final ReachedCode NONE = new ReachedCode(List.of(), false, new byte[0], List.of());

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The search of a scenario. It keeps its failures on disk and reports its progress while it runs. */
+/** A scenario's search. It saves failures to disk and reports progress as it runs. */
 public final class ScenarioSearch {
     private final RunContext context;
     private final ResolvedTarget target;
@@ -29,7 +29,7 @@ public final class ScenarioSearch {
     private final Optional<CodeUnderTest> code;
     private long nanosToFailure;
     private int branches;
-    /** The number of executions that had begun when the last new branch was reached. */
+    /** The number of executions that had started when the last new branch was reached. */
     private long lastGrowth;
 
     /**
@@ -49,16 +49,16 @@ public final class ScenarioSearch {
         code = target.source().factory().code();
     }
 
-    /** @param accepted returns true for the signature of a failure that is only counted */
+    /** @param accepted returns true if failures with a given signature should only be counted */
     public Result run(SearchOptions options, Predicate<String> accepted) {
         Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted);
         context.control().onStop(search::stop);
         SearchResult own = runOrSaveAndThrow(search);
         List<CounterexampleFiles.Saved> failures = files.save(own.failures());
-        // Analyzing the lines takes a second, and says little about a search that its first failure has cut short.
+        // Line coverage analysis takes a second, and says little if the search stopped at its first failure.
         ReachedCode reached = failures.isEmpty() || options.keepGoing() ? reached(own.tally()) : ReachedCode.NONE;
         Tally total = context.control().stopRequested() ? own.tally() : distribution.total(own.tally());
-        // Another process may have begun this search earlier.
+        // Another process may have started this search earlier.
         long headStartNanos = Math.max(0, total.nanos() - own.tally().nanos());
         long ownNanos = nanosToFailure > 0 ? nanosToFailure : own.tally().nanos();
         return new Result(failures, total, headStartNanos + ownNanos, reached);

@@ -8,9 +8,9 @@ import java.util.UUID;
 import java.util.function.BinaryOperator;
 
 /**
- * The settings that all processes of a search have in common.
+ * The settings that all processes in a search have in common.
  *
- * @param values the options and the checksums of the classes by name; empty for an option that was not given
+ * @param values the options and class checksums, by name; empty for an option that was not given
  */
 public record SearchPlan(SortedMap<String, String> values) {
     public SearchPlan {
@@ -25,7 +25,7 @@ public record SearchPlan(SortedMap<String, String> values) {
     /**
      * Compares the settings with those of another process.
      *
-     * @param other returns the other process's value, given the name and the value here
+     * @param other returns the other process's value, given the name and the local value
      * @throws UsageException if a value differs
      */
     public void compare(BinaryOperator<String> other) {

@@ -1,2 +1,2 @@
-/** Stage 1, search: runs the executions of a scenario in one or several processes. */
+/** Stage 1, search: runs a scenario's executions in one or more processes. */
 package dev.heddle.runner.search;

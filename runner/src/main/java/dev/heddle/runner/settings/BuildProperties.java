@@ -80,8 +80,8 @@ public final class BuildProperties {
     }
 
     /**
-     * Returns a warning for each given setting that only scenarios have. Those in {@value #JUNIT_FILE} get none,
-     * because the build's scenarios read the same file.
+     * Returns a warning for each specified setting that applies only to scenarios. Settings in {@value #JUNIT_FILE} are
+     * exempt, because the build's scenarios read the same file.
      *
      * @param properties returns the value of a property, or null
      */
@@ -94,7 +94,7 @@ public final class BuildProperties {
                 .toList();
     }
 
-    /** Hides the values of the file, to which JUnit's lookup falls back. */
+    /** Hides values that come from the file, which JUnit's lookup uses as a fallback. */
     private static UnaryOperator<String> overrides(UnaryOperator<String> properties, Properties file) {
         return name -> System.getProperty(name) == null
                 && Objects.equals(properties.apply(name), file.getProperty(name)) ? null : properties.apply(name);

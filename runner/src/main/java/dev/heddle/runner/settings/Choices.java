@@ -16,7 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds strategies, limits and faults by their names. An unknown name is a {@link UsageException}. */
+/** Looks up strategies, limits and faults by name. An unknown name causes a {@link UsageException}. */
 public final class Choices {
     private static final String ALL = "all";
     private static final String NONE = "none";
@@ -35,7 +35,7 @@ public final class Choices {
     }
 
     /**
-     * Returns the limits of an execution. Limits that the user gives replace both limits of the target, but not its
+     * Returns the limits of an execution. User-specified limits override both of the target's limits, but not its
      * number of rounds.
      *
      * @param deliveries the maximum number of deliveries, or 0

@@ -123,7 +123,7 @@ public record SearchSettings(SettingValues values) {
         return resolved.withTiming(timing(resolved.target().preferences().timing()));
     }
 
-    /** Returns the plan of a search. The distribution applies unless the settings select a shard. */
+    /** Returns the search plan. The distribution applies unless the settings select a shard. */
     public FuzzRun.Plan plan(ResolvedTarget resolved, Distribution distribution) {
         SearchOptions search = search(resolved);
         Minimization.Terms minimizing = new Minimization.Terms(

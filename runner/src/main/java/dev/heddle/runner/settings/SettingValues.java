@@ -111,7 +111,7 @@ public final class SettingValues {
         return find(Settings.JOBS).orElse(Runtime.getRuntime().availableProcessors());
     }
 
-    /** Reads the accepted failures. A file that the user names must exist, unless it is going to be written. */
+    /** Reads the accepted failures. A user-specified file must exist, unless it is going to be written. */
     public AcceptedFailures accepted() {
         Path file = find(Settings.ACCEPT).orElse(get(Settings.REGRESSIONS).resolve(AcceptedFailures.FILE_NAME));
         if (has(Settings.ACCEPT) && !get(Settings.WRITE_ACCEPTED) && !Files.exists(file)) {

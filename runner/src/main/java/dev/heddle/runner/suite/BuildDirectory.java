@@ -21,13 +21,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The directory with the results and the summary of a build of Gradle or sbt.
+ * The directory that holds the results and summary of a Gradle or sbt build.
  *
- * <p>These tools may divide the classes among several JVMs, none of which knows when the build begins or ends. So each
- * JVM replaces only the verdicts of its own classes, and writes the summary of all. The task of the build deletes the
- * files of the earlier run before it starts a JVM.
+ * <p>These tools may divide the classes among several JVMs, none of which knows when the build starts or ends. So each
+ * JVM replaces only the verdicts of its own classes, and writes the overall summary. The build task deletes the
+ * previous run's files before it starts a JVM.
  *
- * @param module a number that tells the results of this module from those of others, in all shards
+ * @param module a number that distinguishes this module's results from other modules', across all shards
  */
 record BuildDirectory(Path path, int module) {
     /** @param command the command that runs the module's tests, which names the module if the build has several */
@@ -35,7 +35,9 @@ record BuildDirectory(Path path, int module) {
         return new BuildDirectory(BuildTool.present().output().resolve("heddle").resolve("test"), command.hashCode());
     }
 
-    /** Marks classes as failed until they are saved, so that an earlier run cannot stand for a run that is killed. */
+    /**
+     * Marks classes as failed until they are saved, so that stale results are not mistaken for those of a killed run.
+     */
     void begin(Shard shard, Set<String> classNames) {
         save(shard, classNames.stream().collect(Collectors.toMap(name -> name,
                 name -> List.of(new TestVerdict(name, TestProgress.FIXTURE, TestVerdict.Kind.FAILED,
@@ -44,10 +46,11 @@ record BuildDirectory(Path path, int module) {
     }
 
     /**
-     * Replaces the verdicts of some classes. An error is only printed, because the build gets the verdicts anyway.
+     * Replaces the verdicts of the given classes. An error is only printed, because the build receives the verdicts
+     * anyway.
      *
-     * @param verdicts the verdicts by the names of their classes
-     * @return a line for the user; empty after an error
+     * @param verdicts the verdicts by class name
+     * @return a message for the user; empty after an error
      */
     Optional<String> save(Shard shard, Map<String, List<TestVerdict>> verdicts) {
         try {
@@ -66,7 +69,7 @@ record BuildDirectory(Path path, int module) {
             }));
         } catch (UsageException e) {
             TestLog.print("the summary is not written: " + e.getMessage());
-            // The next run begins anew, and until then merge misses this part.
+            // The next run starts from scratch. Until then, merge treats this shard as missing.
             path.resolve(shard.fileName()).toFile().delete();
             return Optional.empty();
         }

@@ -15,8 +15,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * The run of one test class. Several workers may run its orders at once, but it is judged only while none does. No
- * class can keep another from running.
+ * The run of one test class. Several workers may run its schedules concurrently, but it is evaluated only while no
+ * schedule is running. No class can prevent another from running.
  */
 final class ClassRun {
     private final TestSelection selection;
@@ -26,13 +26,13 @@ final class ClassRun {
     private final ClassVerdicts verdicts;
     private final NormalResults plain;
 
-    /** The same orders with fresh classes, which run only after a failure that does not repeat. */
+    /** A rerun of the same schedules with fresh classes, used only after a failure that does not reproduce. */
     private final ClassSearch repetition;
     private final ClassVerdicts repeatedVerdicts;
 
     /** The reason why the class cannot be run, or null. */
     private volatile Throwable broken;
-    /** The number of tests whose failures were settled when the class was last judged. */
+    /** The number of tests whose failures were settled when the class was last evaluated. */
     private volatile long judgedFailures;
 
     /** @param stopped returns true if the run has to end early */
@@ -61,12 +61,12 @@ final class ClassRun {
         return broken == null ? search.classProgress() : search.classProgress().ended();
     }
 
-    /** Returns true if a failure should be explained before the class gets further schedules. */
+    /** Returns true if a failure should be explained before the class runs more schedules. */
     boolean hasNewFailure() {
         return files.options().plan().isTimed() && classProgress().settledFailures() > judgedFailures;
     }
 
-    /** @throws UsageException if the classpath is not usable, or a schedule that is replayed does not fit */
+    /** @throws UsageException if the classpath is not usable, or a replayed schedule does not match */
     void runOrder(TestExecutor executor, int number) {
         executor.load();
         try {
@@ -76,7 +76,10 @@ final class ClassRun {
         }
     }
 
-    /** Returns the verdicts of the orders so far, and saves their failures. A class that cannot be run has failed. */
+    /**
+     * Returns the verdicts for the schedules run so far, and saves their failures. A class that cannot be run counts as
+     * failed.
+     */
     List<TestVerdict> judge(TestExecutor executor) {
         judgedFailures = classProgress().settledFailures();
         try {

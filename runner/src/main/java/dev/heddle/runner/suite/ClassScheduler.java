@@ -11,18 +11,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Decides from which class's {@link LocalQueue} a worker takes its next execution, and when a class is judged.
+ * Decides from which class's {@link LocalQueue} a worker takes its next execution, and when a class is evaluated.
  * Thread-safe.
  *
- * <p>Without a time limit, classes run in sequence, and idle workers share the orders of the last ones. With a time
- * limit, all default schedules come first. The next order then goes to the class that has had the least time for each
- * test that may still turn out to be flaky, and a class whose orders repeat each other gets less.
+ * <p>Without a time limit, classes run in sequence, and idle workers share the schedules of the last classes. With a
+ * time limit, all default schedules come first. The next schedule then goes to the class that has had the least time
+ * per potentially flaky test, and a class whose schedules keep repeating gets less time.
  */
 final class ClassScheduler {
-    /** The least remaining time for which a class gets another worker, which first has to load the class. */
+    /** The minimum remaining time that justifies giving a class another worker, which must first load the class. */
     private static final long WORTH_SHARING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** The time after which the progress names the class that a worker is busy with. */
+    /** The time after which the progress display shows the class that a worker is busy with. */
     private static final long SLOW_SECONDS = 5;
 
     private static final long POLL_MILLIS = 100;
@@ -31,7 +31,7 @@ final class ClassScheduler {
     private final BooleanSupplier stopped;
     private final LongSupplier clock;
     private final List<Entry> entries = new ArrayList<>();
-    /** The times at which the unfinished work was handed out, the oldest first. */
+    /** The times at which the unfinished work was handed out, oldest first. */
     private final Map<Work, Long> handedOutNanos = new LinkedHashMap<>();
 
     sealed interface Work {
@@ -40,7 +40,7 @@ final class ClassScheduler {
 
     record RunOrder(ClassRun run, int number) implements Work {}
 
-    /** @param last false if the class has a new failure, and more orders may follow */
+    /** @param last false if the class has a new failure, and more schedules may follow */
     record Judge(ClassRun run, boolean last) implements Work {}
 
     private static final class Entry {
@@ -65,7 +65,7 @@ final class ClassScheduler {
         this.plan = plan;
         this.stopped = stopped;
         this.clock = clock;
-        // Execution 0 includes the regression schedules, so it also runs if nothing is searched.
+        // Execution 0 includes the regression schedules, so it runs even if there is no search.
         LocalQueue.Range range = new LocalQueue.Range(0, 1, Math.max(1, plan.executions()));
         runs.forEach(run -> entries.add(new Entry(run, new LocalQueue(range, plan.nanos(), clock))));
     }
@@ -92,7 +92,7 @@ final class ClassScheduler {
         return work;
     }
 
-    /** Returns a line for each order or judgment that takes long, so that the user can tell which class is stuck. */
+    /** Returns a line for each slow execution or evaluation, so that the user can tell which class is stuck. */
     synchronized List<String> slowWork() {
         List<String> lines = new ArrayList<>();
         handedOutNanos.forEach((work, nanos) -> {
@@ -110,7 +110,7 @@ final class ClassScheduler {
         Entry entry = entries.stream().filter(one -> one.run == done.run()).findFirst().orElseThrow();
         if (done instanceof RunOrder interleaving) {
             entry.workers--;
-            // The first order has to load the classes, which says nothing about the cost of the others.
+            // The first execution has to load the classes, so it says nothing about the cost of the others.
             entry.spentNanos += interleaving.number() == 0 ? 0 : clock.getAsLong() - startNanos;
         } else if (((Judge) done).last()) {
             entries.remove(entry);

@@ -20,19 +20,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the tests of one class in many schedules, and counts their results.
+ * Runs the tests of one class under many schedules, and counts their results.
  *
- * <p>Each execution runs the whole class, as a build would. So fixtures keep their meaning, and tests may build on each
+ * <p>Each execution runs the whole class, as a build would, so fixtures work as usual and tests may depend on each
  * other.
  */
 final class ClassSearch {
-    /** The number of further schedules for a test that has only exceeded a limit. Each may take seconds. */
+    /** The number of extra schedules for a test whose only failure was exceeding a limit. Each may take seconds. */
     private static final int SCHEDULES_AFTER_EXCESS = 3;
 
-    /** The number of orders after which a test that has failed in all of them is not expected to pass. */
+    /** The number of schedules after which a test that has failed in all of them is not expected to pass. */
     static final int FEWEST_SCHEDULES = 20;
 
-    /** The number of orders in a row that repeat earlier ones, after which a class with a time limit ends. */
+    /** The number of consecutive duplicate schedules after which a class's time-limited search stops. */
     private static final int MAX_REPETITIONS = 1_000;
 
     final Set<Remark> remarks = ConcurrentHashMap.newKeySet();
@@ -44,16 +44,19 @@ final class ClassSearch {
 
     /** The names by which the framework can select tests, in order. */
     private final Set<String> known = new LinkedHashSet<>();
-    /** The tests that were rejected or have exceeded a limit, each with its trial. They do not run again. */
+    /** The tests that are unsupported or exceeded a limit, each with its trial. They do not run again. */
     private final Map<String, Trial> retired = new LinkedHashMap<>();
-    /** The tests that run only in the default schedule, because nothing runs beside them and time is limited. */
+    /**
+     * The tests that run only under the default schedule, because nothing runs concurrently with them and time is
+     * limited.
+     */
     private final Set<String> sequential = new HashSet<>();
-    /** The tests that were planned in an execution that has ended normally. */
+    /** The tests that were planned in an execution that ended normally. */
     private final Set<String> offered = new HashSet<>();
 
-    /** The retired tests that have had their chance to pass quickly. */
+    /** The retired tests that have already been retried in search of a quick pass. */
     private final Set<String> retried = new HashSet<>();
-    /** The trials that have ended before one with a lower number. Results are counted in the order of the numbers. */
+    /** The trials that finished before a lower-numbered trial. Results are counted in numerical order. */
     private final Map<Integer, Trial> uncounted = new HashMap<>();
     private final Set<Long> fingerprints = new HashSet<>();
     private TestSelection selection;
@@ -64,17 +67,17 @@ final class ClassSearch {
     private TestExecutor executor;
 
     private volatile ClassProgress classProgress = new ClassProgress(0, 0, 0, 0, 0, 0, false);
-    /** The tests that the next order is expected to run. */
+    /** The tests that the next execution is expected to run. */
     private volatile TestSelection upcoming;
-    /** The variables that several threads have touched in the default schedule. */
+    /** The variables accessed by multiple threads under the default schedule. */
     private volatile Set<String> shared = Set.of();
 
     /**
-     * The figures by which a class gets further schedules.
+     * The statistics that determine whether a class runs more schedules.
      *
-     * @param openTests the tests whose outcome more orders may change
+     * @param openTests the tests whose outcome may change with more schedules
      * @param settledFailures the tests that are known to be flaky, or have failed in many schedules
-     * @param over true if the class needs no further order
+     * @param over true if the class needs no more schedules
      */
     record ClassProgress(
             int interleavings, int distinctSchedules, int tests, long openTests, long failingTests,
@@ -97,7 +100,10 @@ final class ClassSearch {
         return classProgress;
     }
 
-    /** Runs an order. Order 0 includes the kept schedules, and must have ended before another begins. Thread-safe. */
+    /**
+     * Runs a schedule. Number 0 includes the regression schedules, and must finish before any other starts.
+     * Thread-safe.
+     */
     void run(TestExecutor own, int number) {
         long startNanos = WallClock.nanos();
         Trial trial = number == 0 ? null : search(own, upcoming, number);
@@ -133,12 +139,12 @@ final class ClassSearch {
         }
     }
 
-    /** Leaves out the tests beside which nothing runs, unless the other tests or a fixture need them to pass. */
+    /** Excludes tests that have no concurrency, unless the other tests or a fixture need them in order to pass. */
     private void findSequentialTests(Trial first) {
         Set<String> concurrent = first.progress().concurrentTests();
         known.stream().filter(test -> !covers(concurrent, test)).forEach(sequential::add);
         if (sequential.size() == known.size()) {
-            // If only a fixture is concurrent, it needs some test to run with.
+            // If only a fixture is concurrent, it needs at least one test to run with.
             sequential.removeIf(test -> first.progress().isConcurrent());
         } else if (!sequential.isEmpty() && !isOver()) {
             Trial rest = executor.replay(fixed(selected(leftOut())), "");
@@ -168,7 +174,8 @@ final class ClassSearch {
     /** Returns the results so far by the names of the tests. A test that never ran has an empty tally. */
     synchronized Map<String, TestTally> tallies(TestExecutor own) {
         executor = own;
-        // A framework reports nothing for a test without rows. Any other test without a result was lost.
+        // A framework reports nothing for a parameterized test with no data rows. Any other test without a result was
+        // lost.
         known.stream().filter(test -> !covers(tallies.keySet(), test))
                 .forEach(test -> tally(test).skipped = offered.contains(test));
         retired.forEach(this::rejectOtherInvocations);
@@ -180,7 +187,7 @@ final class ClassSearch {
         return new LinkedHashMap<>(tallies);
     }
 
-    /** Returns the real time that all workers have spent on the orders. */
+    /** Returns the real time that all workers have spent on running schedules. */
     synchronized double seconds() {
         return spentNanos / 1e9;
     }
@@ -219,8 +226,8 @@ final class ClassSearch {
     }
 
     /**
-     * Looks for another failing order of a known test. A pass in its saved order is not enough, because that order no
-     * longer fits once the lines of the code have moved.
+     * Looks for another failing schedule for a known flaky test. Passing under the saved schedule is not enough,
+     * because that schedule no longer matches once source lines have moved.
      */
     private void confirmFix(String test, TestSelection tests) {
         Set<String> variables = Set.of();
@@ -244,9 +251,10 @@ final class ClassSearch {
     }
 
     /**
-     * Counts one order. If a test is rejected or does not end, runs that order again without the test.
+     * Counts the results of one schedule. If a test is unsupported or does not finish, reruns the schedule without the
+     * test.
      *
-     * @param early the order as it has already run, possibly with other tests; or null
+     * @param early an earlier trial of this schedule, possibly with other tests; or null
      * @return the last trial, or null if the run was stopped
      */
     private Trial execute(int number, Trial early) {
@@ -279,7 +287,7 @@ final class ClassSearch {
         return trial;
     }
 
-    /** Returns the tests that have retired in a trial or, if there are none, the test that has ended it early. */
+    /** Returns the tests retired in a trial or, if there are none, the test that ended the trial early. */
     private List<String> obstacles(Trial trial) {
         List<String> tests = trial.tests();
         List<String> uncontrolled = tests.stream().filter(test -> trial.uncontrolled(test) != null).toList();
@@ -289,7 +297,7 @@ final class ClassSearch {
         return trial.progress().isComplete() || tests.isEmpty() ? List.of() : List.of(tests.get(tests.size() - 1));
     }
 
-    /** Selects all tests by name, so that a framework can tell which test hangs. Returns false if that fails. */
+    /** Selects all tests by name, so that a framework can report which test hangs. Returns false if that fails. */
     private boolean learnNames() {
         if (!selection.tests().isEmpty()) {
             return false;
@@ -300,7 +308,7 @@ final class ClassSearch {
     }
 
     /**
-     * Looks for an order in which a test that has exceeded a limit passes quickly. Such a test is flaky because of a
+     * Looks for a schedule in which a test that exceeded a limit passes quickly. Such a test is flaky because of a
      * livelock, and is not just slow.
      */
     private void lookForQuickPass(String test) {
@@ -316,8 +324,8 @@ final class ClassSearch {
     }
 
     /**
-     * Counts new results. After a test retires, later tests count only if they are rejected, because the retired test
-     * may have affected them.
+     * Counts new results. After a test is retired, later tests count only if they are unsupported, because the retired
+     * test may have affected them.
      */
     private void count(Trial trial, int number, Set<String> counted) {
         boolean trusted = true;
@@ -335,7 +343,7 @@ final class ClassSearch {
         }
     }
 
-    /** Rejects all invocations of a rejected method, because a framework cannot leave out just one. */
+    /** Marks all invocations of an unsupported method as unsupported, because a framework cannot skip just one. */
     private void rejectOtherInvocations(String invocation, Trial trial) {
         for (String method : trial.rejection(invocation) == null ? Set.<String>of() : known) {
             tallies.keySet().stream()
@@ -348,7 +356,7 @@ final class ClassSearch {
         return known.stream().filter(test -> !covers(tests, test)).toList();
     }
 
-    /** Returns true if a set has a test, or one of its invocations. */
+    /** Returns true if a set contains a test or one of its invocations. */
     private static boolean covers(Set<String> tests, String test) {
         return tests.stream().anyMatch(one -> TestSelection.isOf(one, test));
     }

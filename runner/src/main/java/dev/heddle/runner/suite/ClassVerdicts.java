@@ -25,9 +25,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Turns the results of a class's orders into verdicts. It explains each failure only once. */
+/** Turns the results of a class's schedules into verdicts. It explains each failure only once. */
 final class ClassVerdicts {
-    /** The real time for explaining one failure. It does not affect the test's outcome. */
+    /** The real-time budget for explaining one failure. It does not affect the test's outcome. */
     private static final long EXPLAINING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final TestSelection selection;
@@ -35,11 +35,13 @@ final class ClassVerdicts {
     private final BooleanSupplier stopped;
     private final long explainingNanos;
 
-    /** The tests that have failed in all orders, and can run without Heddle without a rejected test. */
+    /**
+     * The tests that failed under every schedule and can be rerun without Heddle, with no unsupported test involved.
+     */
     private final Set<String> comparable = new LinkedHashSet<>();
 
     private final Map<String, String> overLimit = new HashMap<>();
-    /** The explanations by the name of a test and the signature of its failure. */
+    /** The explanations, keyed by test name and failure signature. */
     private final Map<List<String>, TestCounterexample> explained = new HashMap<>();
     private TestExecutor executor;
     private boolean repeatable = true;
@@ -48,9 +50,9 @@ final class ClassVerdicts {
     /**
      * The verdicts of a class.
      *
-     * @param comparable the tests that failed in all orders, and did nothing that Heddle has refused
+     * @param comparable the tests that failed under every schedule and made no blocked calls
      * @param overLimit the tests that failed because they exceeded a limit, each with a line that names the limit
-     * @param repeatable false if a failure has not occurred again in the same order
+     * @param repeatable false if a failure did not reproduce under the same schedule
      */
     record Result(
             List<TestVerdict> verdicts, Set<String> comparable, Map<String, String> overLimit, boolean repeatable) {}
@@ -90,7 +92,7 @@ final class ClassVerdicts {
                         sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own));
             }
         });
-        // Each test runs with the fixture, so comparing any test would run a rejected fixture for real.
+        // Each test runs with the fixture, so comparing any test would run an unsupported fixture without Heddle.
         comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
         return new Result(verdicts, comparable, overLimit, repeatable);
     }
@@ -119,7 +121,7 @@ final class ClassVerdicts {
     private TestVerdict verdict(String test, TestTally tally) {
         if (tally.failing != null) {
             TestVerdict failure = failure(test, tally);
-            // An unsupported operation has ended the test's search, which a listed failure must not hide.
+            // An unsupported operation ended the test's search. A known failure must not hide that.
             if (failure.isFailure() || !tally.isListed() || tally.rejection == null) {
                 return failure;
             }
@@ -181,7 +183,7 @@ final class ClassVerdicts {
         }
         List<Remark> remarks = failing.progress().remarks();
         details.addAll(new Caveats(Set.copyOf(remarks)).ofFailure());
-        // The plain runtime does not look for races, and lacks Heddle's servers, so its result would say nothing.
+        // A normal JVM does not detect races and lacks Heddle's servers, so its result would be meaningless.
         if (!passes && tally.rejection == null && tally.executions > 0 && !failing.failures().get(test).isRace()
                 && Remark.Topic.CONTAINER.textsIn(remarks).isEmpty()) {
             comparable.add(test);

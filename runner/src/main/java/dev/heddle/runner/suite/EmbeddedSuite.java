@@ -34,15 +34,15 @@ import java.util.stream.Stream;
 /**
  * Runs existing tests within the JVM of a build tool or an IDE, so that breakpoints work.
  *
- * <p>It reads the {@link Settings} from properties and environment variables. A build that runs Heddle in a task of its
- * own sets {@code heddle.testCommand} to the command that runs the class {@code %s} in that task.
+ * <p>It reads the {@link Settings} from properties and environment variables. A build that runs Heddle in a separate
+ * task sets {@code heddle.testCommand} to the command that runs the class {@code %s} in that task.
  */
 public final class EmbeddedSuite {
     /** The setting that accepts unsupported tests. */
     static final String ACCEPT = "-Dheddle.acceptUnsupported=true or HEDDLE_ACCEPTUNSUPPORTED=true";
     /**
-     * The idle executors, by the loaders of their tests. They are kept, because loading takes longer than most tests.
-     * They do not refer to their keys, so the entries go when a build tool has compiled the tests again.
+     * The idle executors, keyed by test class loader. They are cached because loading takes longer than most tests.
+     * They do not refer to their keys, so the entries disappear when a build tool recompiles the tests.
      */
     private static final Map<ClassLoader, Queue<TestExecutor>> IDLE = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -50,19 +50,19 @@ public final class EmbeddedSuite {
 
     private EmbeddedSuite() {}
 
-    /** Returns true if a class has tests of a framework that Heddle knows. */
+    /** Returns true if a class contains tests for a supported framework. */
     public static boolean hasTests(Class<?> type) {
         return TestLoader.frameworks(type.getClassLoader()).hasTests(type);
     }
 
     /**
-     * Returns the verdicts of some tests. A setting that names the schedule of another class does not apply to them.
+     * Returns the verdicts for the given tests. A setting that names another class's schedule does not apply to them.
      *
-     * <p>These verdicts replace the build's ordinary run. So an unsupported test that the user accepts runs without
+     * <p>These verdicts replace the build's ordinary run, so an accepted unsupported test runs without
      * Heddle, and gets that result.
      *
      * @param tests the names of the tests; empty for all
-     * @param executions the number of orders, unless a setting replaces it
+     * @param executions the number of schedules, unless a setting overrides it
      * @param settings returns the value of a property, or null
      * @throws UsageException if a setting is invalid, or the classpath is not usable
      */
@@ -72,7 +72,7 @@ public final class EmbeddedSuite {
     }
 
     /**
-     * Runs the accepted unsupported tests among some verdicts without Heddle, and gives them that result.
+     * Reruns accepted unsupported tests without Heddle, and updates their verdicts with the results.
      *
      * @param tests the names of the tests that the build has selected; empty for all
      */
@@ -89,18 +89,18 @@ public final class EmbeddedSuite {
                 new SuiteRun.Verdicts() {});
     }
 
-    /** Returns true if a class belongs to another part of the run, or if only one schedule is to be replayed. */
+    /** Returns true if a class belongs to another shard, or if only one schedule is to be replayed. */
     public static boolean leavesOutTests(Class<?> type, UnaryOperator<String> properties) {
         Build build = new Build(properties);
         return build.settings.has(Settings.SCHEDULE) || !build.isInShard(type);
     }
 
     /**
-     * Begins to judge all classes of a build in the background, so that they share the workers and the time. The
-     * summary is written before the last result is complete. Cancelling one result stops the whole run.
+     * Starts evaluating all classes in a build in the background, so that they share the workers and the time budget.
+     * The summary is written before the last result is complete. Cancelling one result stops the whole run.
      *
-     * @param classes the names of the selected tests by their classes, in order; no names stand for all tests
-     * @return the future verdicts of each class; empty for a class of another part of the run
+     * @param classes the selected test names by class, in order; an empty list means all tests
+     * @return the future verdicts of each class; empty for a class in another shard
      */
     public static Map<Class<?>, CompletableFuture<List<TestVerdict>>> judgeAll(
             Map<Class<?>, List<String>> classes, UnaryOperator<String> settings) {
@@ -126,7 +126,7 @@ public final class EmbeddedSuite {
         return results;
     }
 
-    /** @param receiver gets the verdicts of each class at least once */
+    /** @param receiver receives each class's verdicts at least once */
     private static void judgeAndSave(
             Map<Class<?>, List<String>> classes, Build build, BiConsumer<Class<?>, List<TestVerdict>> receiver) {
         Map<String, Class<?>> own = new TreeMap<>();
@@ -174,10 +174,10 @@ public final class EmbeddedSuite {
     }
 
     /**
-     * Returns the error for a whole run that has not passed, although no test that the build knows has failed.
+     * Returns the error for a run that failed overall, although no test known to the build failed.
      *
-     * @param reported the verdicts that the build has got
-     * @param unreported the verdicts of other tests, which the setting for unsupported tests has not been applied to
+     * @param reported the verdicts reported to the build
+     * @param unreported the verdicts of other tests, before the setting for unsupported tests is applied
      */
     public static Optional<AssertionError> failureOfRun(
             List<TestVerdict> reported, List<TestVerdict> unreported, UnaryOperator<String> properties) {
@@ -193,7 +193,7 @@ public final class EmbeddedSuite {
                                 .toList()));
     }
 
-    /** Returns the lines about a test. Those of an unsupported test say how to accept it. */
+    /** Returns the output lines for a test. For an unsupported test, they explain how to accept it. */
     public static List<String> lines(TestVerdict verdict) {
         return verdict.outcome() == TestVerdict.Kind.UNSUPPORTED
                 ? Stream.concat(verdict.lines().stream(), Stream.of("  " + Verdict.howToAccept(ACCEPT))).toList()
@@ -220,7 +220,7 @@ public final class EmbeddedSuite {
     }
 
     private static String replayCommand(Path schedule, Set<Class<?>> classes, Build build) {
-        // Build tools select a nested class by its binary name, but the name of its directory has only dots.
+        // Build tools select a nested class by its binary name, but its directory name uses only dots.
         String directory = schedule.getParent().getFileName().toString();
         String testClass = classes.stream().map(Class::getName).filter(name -> name.replace('$', '.').equals(directory))
                 .findFirst().orElse(directory);
@@ -238,8 +238,8 @@ public final class EmbeddedSuite {
         }
 
         /**
-         * Returns the settings for a class that replaces its ordinary run. It would pass without running if it waited
-         * for the schedule of another class.
+         * Returns the settings for a class whose simulation replaces its ordinary run. Ignores another class's
+         * schedule, which would make this class pass without running.
          */
         Build ofSingle(Class<?> type) {
             boolean foreign = settings.find(Settings.SCHEDULE)
@@ -263,7 +263,7 @@ public final class EmbeddedSuite {
         }
 
         boolean isInShard(Class<?> type) {
-            // This JVM may see only some classes of the build, so the part of a class must not depend on the others.
+            // This JVM may see only some of the build's classes, so a class's shard must not depend on the others.
             return !shard().select(List.of(type.getName())).isEmpty();
         }
     }

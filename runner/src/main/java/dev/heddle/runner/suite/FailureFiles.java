@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Saves the schedule and the report page of a test's failure. */
+/** Saves the schedule and report page for a test failure. */
 record FailureFiles(SuiteOptions options, Consumer<String> notes) {
     private static final int MAX_NAME = 120;
 
-    /** Saves an order. Returns its file, or null if the schedule could only be printed. */
+    /** Saves a schedule. Returns its file, or null if the schedule could only be printed. */
     Path saveSchedule(String test, Trial failing) {
         Schedule schedule = schedule(test, failing);
         return files(schedule).saveSchedule(name(test) + ".schedule",
@@ -24,7 +24,7 @@ record FailureFiles(SuiteOptions options, Consumer<String> notes) {
                         List.of(failing.failures().get(test).violation().detail())));
     }
 
-    /** Saves the report page of a failure. Returns its file, or null. */
+    /** Saves the report page for a failure. Returns its file, or null. */
     Path savePage(String test, Trial failing, RecordedExecution execution, String replay) {
         ReportPage page = new ReportPage(List.of(execution), replay, "../" + RunSummary.SUMMARY);
         return files(schedule(test, failing)).save(name(test) + ".html", page.html());
@@ -42,7 +42,9 @@ record FailureFiles(SuiteOptions options, Consumer<String> notes) {
         return RunFiles.in(options.out().resolve(className.replace('$', '.')), schedule.header(), notes);
     }
 
-    /** Returns a file name. A test's name that cannot be one gets a hash, so that two tests never share a file. */
+    /**
+     * Returns a file name. Adds a hash if the test name is not a valid file name, so that two tests never share a file.
+     */
     private static String name(String test) {
         String safe = test.replaceAll("[^A-Za-z0-9._-]+", "_");
         return safe.equals(test) && safe.length() <= MAX_NAME

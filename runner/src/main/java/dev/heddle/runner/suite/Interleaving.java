@@ -17,17 +17,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The data that are needed to repeat one execution of some tests.
+ * The data needed to replay one execution of a set of tests.
  *
- * @param beginsAt the date at which the clock begins, or null for the default
- * @param seed the seed of the tests' own random numbers
+ * @param beginsAt the clock's start date, or null for the default
+ * @param seed the seed for the tests' own random numbers
  * @param deviations the differences from the {@linkplain Deviations default schedule}
  */
 record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List<Event> deviations) {
-    /** The beginning of the name of a target that is a test. */
+    /** The name prefix for test targets. */
     static final String TARGET = "test:";
 
-    /** The target option that names all tests that run: one on each line, or {@link #WHOLE_CLASS}. */
+    /** The target option that lists all tests to run: one per line, or {@link #WHOLE_CLASS}. */
     static final String WITH = "with";
     private static final String WHOLE_CLASS = "class";
 
@@ -38,12 +38,12 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
         deviations = List.copyOf(deviations);
     }
 
-    /** Returns the default schedule of some tests. */
+    /** Returns the default schedule for the given tests. */
     static Interleaving fixed(TestSelection selection, StartDate beginsAt) {
         return new Interleaving(selection, beginsAt, 0, List.of());
     }
 
-    /** Returns the order that a schedule describes. */
+    /** Returns the interleaving that a schedule describes. */
     static Interleaving of(Schedule schedule) {
         Header header = schedule.header();
         return new Interleaving(selection(subject(header), header.targetOptions()), header.timing().beginsAt(),
@@ -51,7 +51,7 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
                 schedule.events().stream().map(At::plain).filter(event -> !event.last()).toList());
     }
 
-    /** Returns the test that a schedule is about. */
+    /** Returns the test that a schedule belongs to. */
     static TestSelection subject(Header header) {
         return TestSelection.parse(header.target().substring(TARGET.length()));
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Revises verdicts by running their tests without Heddle. */
 final class NormalResults {
-    /** The real time that a test may take if its result counts. It may have to download and start a container. */
+    /** The real-time limit for a test whose result counts. It may have to download and start a container. */
     private static final Duration LIMIT_IF_COUNTED = Duration.ofMinutes(10);
 
     private static final Duration LEAST_LIMIT_OF_COMPARISON = Duration.ofSeconds(30);
@@ -38,8 +38,8 @@ final class NormalResults {
     }
 
     /**
-     * Runs each test that fails in all orders without Heddle, and adds that result to its verdict. A test that
-     * exceeds a limit only in Heddle is not a livelock, and is rejected.
+     * If a test fails under every schedule, reruns it without Heddle and adds that result to its verdict. A test that
+     * exceeds a limit only under Heddle is not a livelock, and is reported as unsupported.
      */
     List<TestVerdict> compared(ClassVerdicts.Result run) {
         Duration limit = Collections.max(List.of(
@@ -67,13 +67,15 @@ final class NormalResults {
                 });
     }
 
-    /** Returns true if the thread that kept a plain run busy belongs to this test, and not to another one. */
+    /** Returns true if the thread that kept a normal JVM busy belongs to this test, and not to another one. */
     private boolean isBusyAlone(TestVerdict verdict, ClassVerdicts.Result run, Duration limit) {
         TestSelection alone = new TestSelection(verdict.className(), List.of(verdict.test()));
         return run.comparable().size() == 1 || runs.run(alone, COMPARISON, limit).containsKey(NormalRun.BUSY);
     }
 
-    /** Compares a fixture that has exceeded a limit. It cannot run alone, so it runs with the first test. */
+    /**
+     * Reruns a fixture without Heddle after it exceeded a limit. It cannot run alone, so it runs with the first test.
+     */
     private List<TestVerdict> comparedFixture(ClassVerdicts.Result run, Duration limit) {
         List<TestVerdict> verdicts = run.verdicts();
         boolean ends = verdicts.get(0).outcome() == Kind.FAILED && verdicts.stream()
@@ -89,7 +91,7 @@ final class NormalResults {
     }
 
     /**
-     * Turns the verdict of a test that exceeds a limit into a rejection. The details still name the limit, but no
+     * Marks a test that exceeds a limit as unsupported. The details still name the limit, but no
      * longer call the test a livelock.
      */
     private static TestVerdict rejected(TestVerdict verdict, ClassVerdicts.Result run) {
@@ -102,7 +104,7 @@ final class NormalResults {
         return notingWhy(verdict, line, Map.of());
     }
 
-    /** Adds a line to the details, followed by the reason if the plain run has not taken place. */
+    /** Adds a line to the details, followed by the reason if the run without Heddle did not happen. */
     private static TestVerdict notingWhy(TestVerdict verdict, String line, Map<String, NormalRun.Result> results) {
         List<String> why =
                 results.containsKey(NormalRun.NOT_RUN) ? results.get(NormalRun.NOT_RUN).failure() : List.of();
@@ -111,13 +113,13 @@ final class NormalResults {
     }
 
     /**
-     * Gives each accepted unsupported test its result without Heddle, for builds that have no other run of the test.
+     * Reruns accepted unsupported tests without Heddle, for builds that do not otherwise run them.
      *
-     * @param selected the tests that the build has selected. They all run if the fixture was rejected before the
-     *     framework named any test.
+     * @param selected the tests that the build has selected. They all run if the fixture proved unsupported before the
+     *     framework reported any test.
      */
     List<TestVerdict> withAcceptedTestsRun(List<TestVerdict> verdicts, TestSelection selected) {
-        // The tests of a rejected fixture are rejected too, and their results include the fixture's.
+        // The tests that use an unsupported fixture are unsupported too, and their results include the fixture's.
         boolean hasTests = verdicts.stream().anyMatch(verdict -> isAccepted(verdict) && !isFixture(verdict));
         List<TestVerdict> tests =
                 verdicts.stream().filter(verdict -> !(hasTests && isAccepted(verdict) && isFixture(verdict))).toList();
@@ -152,7 +154,7 @@ final class NormalResults {
                 null);
     }
 
-    /** @param revision gets a selected verdict, and the results of the run */
+    /** @param revision receives a selected verdict and the results of the run */
     private static List<TestVerdict> revised(List<TestVerdict> verdicts, Predicate<TestVerdict> selected,
             Function<TestSelection, Map<String, NormalRun.Result>> run,
             BiFunction<TestVerdict, Map<String, NormalRun.Result>, TestVerdict> revision) {
@@ -166,8 +168,8 @@ final class NormalResults {
     }
 
     /**
-     * Returns the worst result among the fixture and all invocations of a test's method, or null. Heddle may know only
-     * the first invocations of a method that it has rejected.
+     * Returns the worst result among the fixture and all invocations of a test method, or null. Heddle may know only
+     * the first invocations of an unsupported method.
      */
     private static NormalRun.Result worst(Map<String, NormalRun.Result> results, String test) {
         return results.keySet().stream().filter(name -> !name.equals(NormalRun.NOT_RUN))

@@ -39,19 +39,19 @@ import java.util.stream.Stream;
 final class NormalRun {
     private static final long POLL_MILLIS = 100;
 
-    /** The file of the system properties, which a build tool may have set without flags. */
+    /** The file that holds the system properties, which a build tool may have set without JVM flags. */
     private static final String PROPERTIES = "properties";
 
     /**
-     * The file that has the status of each test, followed by the lines of its failure. The child creates the file just
-     * before the tests begin.
+     * The file that holds each test's status, followed by its failure text. The child creates the file just
+     * before the tests start.
      */
     private static final String RESULTS = "results";
 
-    /** The name of a result that exists if a thread still computes long after the last test. */
+    /** The name of a result that is present if a thread is still busy long after the last test. */
     static final String BUSY = "(busy)";
 
-    /** The name of a result that exists if the tests have not begun, or were stopped. Its lines are the reason. */
+    /** The name of a result that is present if the tests never started or were stopped. Its lines give the reason. */
     static final String NOT_RUN = "(not-run)";
 
     private static final int BUSY_POLLS = 100;
@@ -61,20 +61,20 @@ final class NormalRun {
     /** Held during a run. A build would run its classes one after the other, and they may use the same real port. */
     private static final Object ONE_AT_A_TIME = new Object();
 
-    /** In the JVM of the tests: the failure of the test that has reached the time limit, or null. */
+    /** In the test JVM: the failure of the test that reached the time limit, or null. */
     private static volatile Throwable timeout;
 
     private final TestClasses classes;
     private final Consumer<String> notes;
     private volatile boolean killed;
 
-    // A build tool such as sbt has Heddle in a class loader, not on the classpath of its JVM.
+    // A build tool such as sbt keeps Heddle in a class loader, not on its JVM's classpath.
     private final FreshJvm jvm = new FreshJvm(NormalRun.class.getName(), joined(TestClassPath.of(NormalRun.class)));
 
     /**
      * The result of one test.
      *
-     * @param failure the exception with its stack and causes; empty unless the test has failed
+     * @param failure the exception with its stack trace and causes; empty unless the test failed
      * @param timedOut true if the test was still running at the time limit
      */
     record Result(TestResult.Status status, List<String> failure, boolean timedOut) {
@@ -83,18 +83,18 @@ final class NormalRun {
         }
     }
 
-    /** @param notes receives a line for each run, before it begins */
+    /** @param notes receives a message before each run starts */
     NormalRun(TestClasses classes, Consumer<String> notes) {
         this.classes = classes;
         this.notes = notes;
     }
 
     /**
-     * Runs the named tests with their fixtures, and no other test of their class.
+     * Runs the named tests with their fixtures, and no other test in their class.
      *
-     * @param reason the reason for the run, as the end of a sentence
+     * @param reason the reason for the run, worded to complete a sentence
      * @param limit the real time after which a test fails
-     * @return the results by the names of the tests
+     * @return the results by test name
      */
     Map<String, Result> run(TestSelection selection, String reason, Duration limit) {
         String tests = selection.tests().isEmpty() ? "" : "#" + String.join(", #", selection.tests());
@@ -104,7 +104,7 @@ final class NormalRun {
         }
     }
 
-    /** Starts another JVM for the remaining tests whenever a test has ended its JVM, or has reached the limit. */
+    /** Starts another JVM for the remaining tests whenever a test exits its JVM or reaches the limit. */
     private Map<String, Result> runAll(TestSelection selection, Duration limit) {
         Map<String, Result> results = runInOneJvm(selection, limit);
         List<String> remaining = selection.tests().stream()
@@ -146,7 +146,7 @@ final class NormalRun {
         }
     }
 
-    /** Describes a JVM that has left no results. The tests are to blame only if they have begun. */
+    /** Describes a JVM that left no results. The tests are to blame only if they started. */
     private Map<String, Result> withoutResults(boolean begun, String what, String output) {
         List<String> lines =
                 Stream.concat(Stream.of(what), Secrets.mask(output).lines().limit(SHOWN_OUTPUT_LINES)).toList();
@@ -178,7 +178,7 @@ final class NormalRun {
     private static void write(Path file, Properties values) throws IOException {
         Properties texts = new Properties();
         values.stringPropertyNames().forEach(name -> texts.put(name, values.getProperty(name, "")));
-        // A test may end the JVM at any moment, which must not leave half a file.
+        // A test may exit the JVM at any moment, which must not leave a partially written file.
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         texts.store(content, null);
         WholeFile.write(file, content.toByteArray());
@@ -192,7 +192,10 @@ final class NormalRun {
         }
     }
 
-    /** @param arguments the classpath, the directory of the files, the time limit, a class, and its selected tests */
+    /**
+     * @param arguments the classpath, the directory for the run's files, the time limit, a class, and its selected
+     *     tests
+     */
     public static void main(String[] arguments) throws IOException, InterruptedException, ClassNotFoundException {
         ParentProcess.onEnd(() -> Runtime.getRuntime().halt(ExitCode.INTERRUPTED));
         read(Path.of(arguments[1], PROPERTIES)).forEach(System.getProperties()::putIfAbsent);
@@ -250,7 +253,7 @@ final class NormalRun {
         }
     }
 
-    /** Waits until the tests have ended, or one of them has reached the limit. Saves each new result. */
+    /** Waits until the tests finish or one of them reaches the limit. Saves each new result. */
     private static void await(Thread tests, TestProgress progress, Duration limit, Path results)
             throws InterruptedException {
         int finished = 0;
@@ -269,7 +272,7 @@ final class NormalRun {
         }
     }
 
-    /** Returns true if some thread computes without a pause for ten seconds. */
+    /** Returns true if any thread is continuously busy for ten seconds. */
     private static boolean staysBusy() {
         Set<Thread> busy = new HashSet<>(Thread.getAllStackTraces().keySet());
         busy.remove(Thread.currentThread());

@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The settings of a run of existing tests.
+ * The settings for a run of existing tests.
  *
- * @param kept the schedules that are replayed first. Those of the accepted failures are added.
+ * @param kept the schedules that are replayed first. Schedules for accepted failures are added.
  * @param out the directory for schedules and pages
  * @param replayCommand returns the command that replays a saved schedule
  */
@@ -28,7 +28,7 @@ public record SuiteOptions(
         kept = Stream.concat(kept.stream(), known.schedules().stream()).toList();
     }
 
-    /** Returns the options that follow from a user's settings. */
+    /** Returns the options derived from the user's settings. */
     public static SuiteOptions of(
             TestClasses classes, SettingValues values, Path out, Function<Path, String> replayCommand) {
         Optional<Schedule> only = values.find(Settings.SCHEDULE).map(file -> read(file.toString()));
@@ -41,7 +41,7 @@ public record SuiteOptions(
                 classes, plan, kept, only.isPresent() ? AcceptedFailures.NONE : values.accepted(), out, replayCommand);
     }
 
-    /** Returns the schedules of tests in a directory, which need not exist. */
+    /** Returns the test schedules in a directory, which need not exist. */
     private static List<Schedule> regressions(Path directory) {
         return new RegressionSchedules(directory, TestSource::names).schedules().stream()
                 .map(file -> ScheduleFile.read(file.toString()).schedule())
@@ -49,7 +49,7 @@ public record SuiteOptions(
     }
 
     /**
-     * Reads the schedule of a test.
+     * Reads a test's schedule.
      *
      * @throws UsageException if the file is unreadable or belongs to a scenario
      */
@@ -62,7 +62,7 @@ public record SuiteOptions(
         return schedule;
     }
 
-    /** Returns the test that a schedule is about. */
+    /** Returns the test that a schedule belongs to. */
     public static TestSelection subject(Schedule schedule) {
         return Interleaving.subject(schedule.header());
     }

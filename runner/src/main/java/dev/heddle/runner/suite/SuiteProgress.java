@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * The state of a running suite.
  *
- * @param done the share of the work that is done, from 0 to 1
- * @param interleavings the number of orders of whole classes
+ * @param done the fraction of the work that is done, from 0 to 1
+ * @param interleavings the number of schedules run, each covering a whole class
  * @param nanosLeft the remaining real time; negative if it is unknown or used up
  */
 record SuiteProgress(double done, long tests, long interleavings, long failing, long nanosLeft) {
@@ -20,7 +20,7 @@ record SuiteProgress(double done, long tests, long interleavings, long failing, 
         double done = plan.isTimed() ? Math.min(1, (double) spentNanos / plan.nanos()) : outlooks.stream()
                 .mapToDouble(one -> one.over() ? 1 : (double) one.interleavings() / Math.max(1, plan.executions()))
                 .average().orElse(1);
-        // The first orders are slow, because classes are loaded, so an early estimate would be far too high.
+        // The first executions are slowed by class loading, so an early estimate would be far too high.
         long estimateNanos = done < 0.1 ? -1 : (long) (spentNanos * (1 - done) / done);
         return new SuiteProgress(done, outlooks.stream().mapToLong(ClassSearch.ClassProgress::tests).sum(),
                 outlooks.stream().mapToLong(ClassSearch.ClassProgress::interleavings).sum(),

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs test classes on several workers. The orders of a class do not depend on the workers that run them. */
+/** Runs test classes on several workers. A class's schedules do not depend on the workers that run them. */
 public final class SuiteRun {
     private final SuiteOptions options;
     private final RunListener listener;
@@ -37,13 +37,15 @@ public final class SuiteRun {
 
     /** The receiver of verdicts. It is called on the thread that runs the suite. */
     public interface Verdicts {
-        /** Receives a verdict once. With a time limit, a failure comes at once, and its counts may still grow. */
+        /**
+         * Receives a verdict once. With a time limit, a failure is reported immediately, and its counts may still grow.
+         */
         default void known(TestVerdict verdict) {}
 
-        /** Receives the final verdicts of a class. Without a time limit, the classes come in their order. */
+        /** Receives the final verdicts of a class. Without a time limit, classes are reported in order. */
         default void ofClass(String className, List<TestVerdict> verdicts) {}
 
-        /** Receives the limits of all verdicts. */
+        /** Receives the caveats that apply to all verdicts. */
         default void atEnd(Caveats caveats) {}
     }
 
@@ -74,7 +76,7 @@ public final class SuiteRun {
      * @throws UsageException if the classpath is not usable
      */
     public List<TestVerdict> run(List<TestSelection> classes, int jobs, Verdicts receiver) {
-        // An invalid limit must end the run here, because it would later count as a failure of each class.
+        // An invalid limit must end the run here, because it would otherwise count as a failure in every class.
         Watchdog.stepLimitNanos();
         SearchWorkers pool = new SearchWorkers(plain::kill);
         control.onStop(pool::stop);
@@ -86,7 +88,7 @@ public final class SuiteRun {
         long startNanos = WallClock.nanos();
         try {
             pool.run(jobs, () -> work(scheduler), () -> {
-                // After a worker's error, the other classes are cut short, and must not be reported as passed.
+                // After a worker error, the other classes are cut short, and must not be reported as passed.
                 collector.collectUnless(pool::isStopped);
                 List<String> progress = scheduler.slowWork();
                 progress.add(0, SuiteProgress.of(runs, options.plan(), WallClock.nanos() - startNanos).line());
@@ -97,7 +99,8 @@ public final class SuiteRun {
         }
         List<TestVerdict> verdicts = collector.finish();
         RunSummary.neglect(verdicts).ifPresent(listener::note);
-        // The default schedule has no preemptions at all, so it would be misleading to name some libraries.
+        // The default schedule has no preemptions at all, so it would be misleading to list specific libraries as not
+        // preempted.
         Caveats caveats = new Caveats(Stream
                 .concat(runs.stream().flatMap(run -> run.remarks().stream()), Orphans.withoutClass(options).stream())
                 .filter(remark -> options.plan().executions() > 1 || remark.topic() != Remark.Topic.NOT_PREEMPTED)
@@ -153,7 +156,7 @@ public final class SuiteRun {
             }
         }
 
-        /** Reports the remaining classes, including those that a stop has cut short. Returns all verdicts. */
+        /** Reports the remaining classes, including those cut short by a stop request. Returns all verdicts. */
         List<TestVerdict> finish() {
             collectUnless(() -> false);
             report(true);

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A failing execution of an existing test, with the results of the stages that it has passed. */
+/** A failing execution of an existing test, with the results of the pipeline stages completed so far. */
 final class TestCounterexample implements Counterexample {
     private final TestExecutor executor;
     private final String test;
@@ -35,7 +35,7 @@ final class TestCounterexample implements Counterexample {
     private boolean minimized;
     private Explanation explanation = Explanation.NONE;
 
-    /** A failing and a passing trial, each of which may be null. */
+    /** A failing and a passing trial, either of which may be null. */
     private record Examples(Trial failing, Trial passing) {
         boolean isComplete() {
             return failing != null && passing != null;
@@ -56,11 +56,12 @@ final class TestCounterexample implements Counterexample {
 
     @Override
     public boolean verify() {
-        // Each replay of an exceeded limit would use up the limit again, and an accepted failure needs no explanation.
+        // Each replay of a test that exceeded a limit would run to that limit again, and an accepted failure needs no
+        // explanation.
         if (tally.failing.excess(test) != null || tally.kept && tally.passing != null && tally.isListed()) {
             return false;
         }
-        // A replay that a stop has cut short proves nothing.
+        // A replay cut short by a stop request proves nothing.
         repeats = executor.isStopped() || executor.replay(tally.failing.interleaving(), test).failed(test)
                 || executor.isStopped();
         return repeats;
@@ -88,14 +89,14 @@ final class TestCounterexample implements Counterexample {
     private void lookForPass() {
         if (tally.isOpen()) {
             TestSelection all = examples.failing.interleaving().selection();
-            // The other tests of a large class would take most of the time.
+            // The other tests in a large class would take most of the time.
             TestSelection alone = all.with(List.of(test));
             boolean failsAlone = failsAlike(executor.replay(Interleaving.fixed(alone, plan.beginsAt()), test));
             examples = search(failsAlone ? alone : all, ClassSearch.FEWEST_SCHEDULES, examples);
         }
     }
 
-    /** Leaves out the other tests of the class if possible. Returns false if the schedule is not to be minimized. */
+    /** Excludes the class's other tests if possible. Returns false if the schedule should not be minimized. */
     private boolean isolate() {
         if (examples.passing != null && !tally.kept && !test.equals(TestProgress.FIXTURE)) {
             int executions =
@@ -103,7 +104,8 @@ final class TestCounterexample implements Counterexample {
             Examples alone = search(examples.failing.interleaving().selection().with(List.of(test)),
                     Math.max(ClassSearch.FEWEST_SCHEDULES, executions), new Examples(null, null));
             if (alone.isComplete() && tally.executions == 1 && !alone.failing.interleaving().deviations().isEmpty()) {
-                // Only the default schedule was asked for, so the failure of another would explain the wrong thing.
+                // Only the default schedule was requested, so explaining a failure under another schedule would be
+                // misleading.
                 return false;
             }
             examples = alone.isComplete() ? alone : examples;
@@ -111,7 +113,7 @@ final class TestCounterexample implements Counterexample {
         return examples.passing != null || tally.kept;
     }
 
-    /** Runs executions until the test has both passed, and failed in the same way as before. */
+    /** Runs executions until the test has both passed and reproduced the original failure. */
     private Examples search(TestSelection selection, int executions, Examples known) {
         Interleaving fixed = Interleaving.fixed(selection, examples.failing.interleaving().beginsAt());
         Examples found = known;
@@ -128,7 +130,7 @@ final class TestCounterexample implements Counterexample {
         return trial.failedAs(examples.failing, test);
     }
 
-    /** Records a schedule, and saves it as the shortest. Returns false if it does not fail while it is recorded. */
+    /** Records a schedule, and saves it as the shortest. Returns false if it does not fail during recording. */
     private boolean record(Interleaving interleaving, Predicate<Trial> fails) {
         TestExecutor.Recorded recorded = executor.record(interleaving, test);
         if (fails.test(recorded.trial())) {
@@ -179,12 +181,12 @@ final class TestCounterexample implements Counterexample {
         return new TestVerdict.Saved(schedule, page, replay);
     }
 
-    /** Returns false if the failure has not occurred again in the same schedule. */
+    /** Returns false if the failure did not reproduce under the same schedule. */
     boolean repeats() {
         return repeats;
     }
 
-    /** Returns true if the test is known to pass in some schedule. */
+    /** Returns true if the test is known to pass under some schedule. */
     boolean passesSomehow() {
         return examples.passing != null || minimized && replays.hasPassed();
     }
@@ -193,12 +195,12 @@ final class TestCounterexample implements Counterexample {
         return Optional.ofNullable(shortest).map(TestExecutor.Recorded::trial);
     }
 
-    /** Returns the explanation, which has no lines if the test never passes. */
+    /** Returns the explanation, which is empty if the test never passes. */
     Explanation explanation() {
         return explanation;
     }
 
-    /** Returns the explanation without its headline, and further sentences. */
+    /** Returns the explanation without its headline, plus any additional notes. */
     List<String> lines() {
         return Stream.concat(explanation.body().stream(), remarks.stream()).toList();
     }

@@ -23,19 +23,19 @@ import java.util.stream.Stream;
 
 /** Finds the test classes on a classpath, without running or rewriting them. */
 public final class TestDiscovery {
-    /** The names of the classes in a jar that may be tests. In a directory, every class may be one. */
+    /** The name pattern for candidate test classes in a jar. In a directory, every class is a candidate. */
     private static final Pattern IN_JAR = Pattern.compile(
             "(?!org\\.scalatest|org\\.junit\\.|junit\\.|munit\\.|org\\.specs2\\.|org\\.testng\\.)"
                     + "(.*\\.)?(Test\\w*|\\w*(Test|Tests|TestCase|Spec|Suite|IT))");
 
-    /** The packages of the test frameworks, as class files name them. */
+    /** The test frameworks' package names, as they appear in class files. */
     private static final Pattern FRAMEWORK =
             Pattern.compile("org/junit/|junit/framework/|org/testng/|org/scalatest/|org/specs2/|munit/");
 
     private final List<Path> classPath;
     private final List<Path> scanned;
 
-    /** @param scanned the directories and jars in which tests are looked for */
+    /** @param scanned the directories and jars to scan for tests */
     public TestDiscovery(List<Path> classPath, List<Path> scanned) {
         this.classPath = classPath;
         this.scanned = scanned;
@@ -44,10 +44,10 @@ public final class TestDiscovery {
     /**
      * Returns the selected tests, sorted by class.
      *
-     * @param names each {@code CLASS} or {@code CLASS#TEST}; none for all. A class may be given without its package,
-     *     and {@code *} stands for any text.
-     * @param excluded classes that are left out, in the same form
-     * @throws UsageException if a name without {@code *} fits no class with tests
+     * @param names each {@code CLASS} or {@code CLASS#TEST}; empty for all. A class may be given without its package,
+     *     and {@code *} is a wildcard.
+     * @param excluded classes to exclude, in the same form
+     * @throws UsageException if a name without {@code *} matches no test class
      */
     public List<TestSelection> find(List<String> names, List<String> excluded) {
         List<Pattern> exclusions = excluded.stream().map(TestDiscovery::pattern).toList();
@@ -74,7 +74,7 @@ public final class TestDiscovery {
     }
 
     /**
-     * Returns the tests of a file that has {@code CLASS} or {@code CLASS#TEST} on each line, sorted by class.
+     * Returns the tests listed in a file with one {@code CLASS} or {@code CLASS#TEST} per line, sorted by class.
      *
      * @throws UsageException if the file is unreadable
      */
@@ -112,8 +112,8 @@ public final class TestDiscovery {
     }
 
     /**
-     * Returns true also for a test that cannot be loaded, so that it fails with the reason. The jars of libraries have
-     * such classes too, so a class in a jar counts only if the user has named the class or the jar.
+     * Also returns true for a test that cannot be loaded, so that it fails with the reason. Library jars contain
+     * such classes too, so a class in a jar counts only if the user specified the class or the jar.
      */
     private boolean hasTests(String name, ClassLoader loader, TestFramework frameworks, boolean named) {
         try {

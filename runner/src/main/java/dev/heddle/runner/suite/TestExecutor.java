@@ -43,8 +43,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Runs executions of tests, one after the other. It aborts an execution that exceeds a limit or is stopped, and then
- * loads the classes again.
+ * Runs test executions sequentially. It aborts an execution that exceeds a limit or is stopped, and then
+ * reloads the classes.
  */
 final class TestExecutor implements AutoCloseable {
     private static final RunOptions OPTIONS = RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(Long.MAX_VALUE);
@@ -62,10 +62,13 @@ final class TestExecutor implements AutoCloseable {
     private boolean hurried;
     private long deadlineNanos;
 
-    /** Returns true if no further execution may begin; see {@link #beforeDeadline}. */
+    /** Returns true if no further execution may start; see {@link #beforeDeadline}. */
     private BooleanSupplier tooLate = () -> false;
 
-    /** The coordinator of the last execution, which the next one reuses if it runs the same tests at the same date. */
+    /**
+     * The coordinator of the last execution, which the next one reuses if it runs the same tests with the same start
+     * date.
+     */
     private record Opened(Interleaving first, String focus, TestProgram program, Coordinator coordinator) {
         boolean canRun(Interleaving interleaving) {
             return first.selection().equals(interleaving.selection()) && first.timing().equals(interleaving.timing());
@@ -79,12 +82,12 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /**
-     * Runs an execution of a search. Execution 0 has the default schedule, whatever the seed.
+     * Runs one search execution. Execution 0 uses the default schedule, regardless of the seed.
      *
      * @param fixed the default schedule of the tests
      * @param focus the test after which the execution ends; empty to run all
-     * @param shared the variables at which to aim preemptions. An executor does not learn them from its own earlier
-     *     executions, because an order would then depend on the worker that runs it.
+     * @param shared the variables to target with preemptions. An executor does not learn them from its own earlier
+     *     executions, because a schedule would then depend on the worker that runs it.
      */
     Trial search(Interleaving fixed, String focus, NumberedExecution execution, Set<String> shared) {
         if (execution.number() == 0) {
@@ -101,8 +104,8 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /**
-     * Runs an execution of a search with a third of the default schedule's limits. Returns the trial if the test has
-     * passed within them, and so is clearly not just slow.
+     * Runs one search execution with a third of the default schedule's limits. Returns the trial if the test passed
+     * within them, and so is clearly not just slow.
      */
     Optional<Trial> passesQuickly(Interleaving fixed, String test, NumberedExecution execution) {
         hurried = true;
@@ -114,7 +117,7 @@ final class TestExecutor implements AutoCloseable {
         }
     }
 
-    /** Repeats an execution. Ignores deviations whose steps do not occur. */
+    /** Replays an execution. Ignores deviations whose steps do not occur. */
     Trial replay(Interleaving interleaving, String focus) {
         return replay(interleaving, focus, StepListener.NONE);
     }
@@ -123,24 +126,24 @@ final class TestExecutor implements AutoCloseable {
         return run(interleaving, focus, listener, world -> {});
     }
 
-    /** Repeats an execution, and records its steps. */
+    /** Replays an execution and records its steps. */
     Recorded record(Interleaving interleaving, String focus) {
         ExecutionRecorder recorder = new ExecutionRecorder();
         return new Recorded(replay(interleaving, focus, recorder), recorder.record());
     }
 
-    /** Returns the lines of a source file such as {@code CartTest.java}, or none. */
+    /** Returns the lines of a source file such as {@code CartTest.java}, or an empty list. */
     List<String> source(String file) {
         return loaders.stream().map(one -> one.code().source(file)).filter(lines -> !lines.isEmpty()).findFirst()
                 .orElse(List.of());
     }
 
-    /** Sets the real time from now that {@link #beforeDeadline} allows. */
+    /** Sets the deadline for {@link #beforeDeadline}, in real time from now. */
     void setDeadline(long nanos) {
         deadlineNanos = WallClock.nanos() + nanos;
     }
 
-    /** Does work that consists of executions. Returns false if the deadline or a stop has cut it short. */
+    /** Runs a task that performs executions. Returns false if the deadline or a stop request cut it short. */
     boolean beforeDeadline(Runnable work) {
         tooLate = () -> WallClock.nanos() - deadlineNanos > 0 || isStopped();
         try {
@@ -187,7 +190,7 @@ final class TestExecutor implements AutoCloseable {
             }
             return replay.choose(world);
         };
-        // An execution that is given up before its start must not show the results of the last one.
+        // An execution that is abandoned before it starts must not show the previous execution's results.
         program.begin(() -> 0);
         runWithinLimits(() -> coordinator.run(interleaving.seed(), strategy, listener), own, interleaving.seed());
         if (opened == own) {
@@ -222,7 +225,7 @@ final class TestExecutor implements AutoCloseable {
         }
     }
 
-    /** Returns the limits of each step and of each test. A test's limit also ends a loop that sleeps or sends. */
+    /** Returns the per-step and per-test limits. The per-test limit also ends a loop that sleeps or sends. */
     private List<Watchdog.Progress> measures(Opened own, long seed) {
         double patience = hurried ? HURRIED : TestProgram.patience(seed);
         Watchdog.Limit ofStep =
@@ -232,11 +235,11 @@ final class TestExecutor implements AutoCloseable {
                 new Watchdog.Progress(() -> own.program.progress().count() + 1, test -> ofTest, true));
     }
 
-    /** Ends an execution that may still be running. Its classes are given up, as their state may be half changed. */
+    /** Ends an execution that may still be running. Its classes are discarded, as their state may be inconsistent. */
     private void abandon(Opened own, Consumer<TestProgress> end) {
         end.accept(own.program.progress());
         own.coordinator.world().threads().abort();
-        // The verdict must know that the plain runtime lacks these servers.
+        // The verdict must take into account that a normal JVM lacks these servers.
         own.coordinator.world().port().takeRemarks().stream().filter(remark -> remark.topic() == Remark.Topic.CONTAINER)
                 .forEach(remark -> own.program.progress().remark(Set.of(remark)));
         reload();
@@ -253,7 +256,7 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /**
-     * Opens the classpath, unless that has been done.
+     * Opens the classpath, unless it is already open.
      *
      * @throws UsageException if it is not usable
      */
@@ -264,7 +267,7 @@ final class TestExecutor implements AutoCloseable {
         }
     }
 
-    /** Gives later executions new classes. The old ones stay open, because a thread that hangs may need them. */
+    /** Reloads the classes for later executions. The old ones stay open, because a hung thread may need them. */
     void reload() {
         opened = null;
         loader = null;

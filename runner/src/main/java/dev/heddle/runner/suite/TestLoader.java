@@ -16,7 +16,7 @@ import dev.heddle.system.testing.TestTarget;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/** One copy of the classes of the tests, with the test frameworks that are among them. */
+/** One copy of the test classes, and the test frameworks found among them. */
 final class TestLoader implements AutoCloseable {
     private static final String FRAMEWORKS = "dev.heddle.frameworks.InstalledFrameworks";
 
@@ -34,7 +34,7 @@ final class TestLoader implements AutoCloseable {
         frameworks = observing(() -> frameworks(classes.loader()));
     }
 
-    /** Returns the test frameworks that a class loader has. */
+    /** Returns the test frameworks available in a class loader. */
     static TestFramework frameworks(ClassLoader loader) {
         try {
             return (TestFramework) loader.loadClass(FRAMEWORKS).getConstructor().newInstance();
@@ -61,7 +61,7 @@ final class TestLoader implements AutoCloseable {
         }
     }
 
-    /** @param focus the test whose failure is a violation and whose end ends the execution; empty for none */
+    /** @param focus the test whose failure is a violation and whose completion ends the execution; empty for none */
     Target target(TestProgram program, String focus) {
         return new TestTarget(program, focus, Plugin.of(classes)::startTests);
     }

@@ -19,9 +19,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The replays of one test, as the minimizer and the narrator need them. */
+/** The replays of one test, for use by the minimizer and the narrator. */
 final class TestReplays implements Experiment, Replays {
-    /** The limits of minimizing one order. Time limits would make the result depend on the machine. */
+    /** The limits for minimizing one schedule. Time limits would make the result depend on the machine. */
     private static final int MAX_REPLAYS = 400;
     private static final long MAX_STEPS = 3_000_000;
 
@@ -34,12 +34,12 @@ final class TestReplays implements Experiment, Replays {
         this.test = test;
     }
 
-    /** Returns true if the test has passed in an order that minimizing has tried. */
+    /** Returns true if the test passed under any schedule tried during minimization. */
     boolean hasPassed() {
         return passed;
     }
 
-    /** Returns an order with fewer deviations in which the test fails in the same way. */
+    /** Returns an interleaving with fewer deviations in which the test fails in the same way. */
     Interleaving shortest(Trial failing) {
         Set<StepId> steps = new LinkedHashSet<>();
         Trial fixed = executor.replay(failing.interleaving().with(List.of()), test, (action, world) -> {

@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The signatures of tests' failures, such as {@code AssertionError at CartTest.pays+4}. Their locations are the line
- * that threw, and the lines of the test's class that led there. Lines count from the first line of their method, so
- * that edits elsewhere do not change a signature. Thread-safe.
+ * The signatures of test failures, such as {@code AssertionError at CartTest.pays+4}. Their locations are the line
+ * that threw, and the lines in the test class that led there. Line numbers are relative to the first line of their
+ * method, so that edits elsewhere do not change a signature. Thread-safe.
  */
 final class TestSignatures {
     private final TestClasses classes;
@@ -26,7 +26,7 @@ final class TestSignatures {
         this.classes = classes;
     }
 
-    /** Returns the signature of a test that has failed in a trial. */
+    /** Returns the failure signature of a test that failed in a trial. */
     FailureSignature of(Trial trial, String test) {
         TestFailure failure = trial.failures().get(test);
         if (trial.excess(test) != null || failure.location().isEmpty()) {
@@ -51,7 +51,7 @@ final class TestSignatures {
         try (PlainClassLoader loader = new PlainClassLoader(classes.path())) {
             String method = frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
                     + frame.getMethodName();
-            // Compilers number lambdas and anonymous classes, so that a new one renames those below it.
+            // Compilers number lambdas and anonymous classes, so adding one renames those below it.
             return method.replaceAll("\\$\\d+", "") + "+" + (frame.getLineNumber() - MethodLines.first(frame, loader));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A test as the target {@code test:CLASS#TEST}, so that its schedules can be replayed, shown and debugged. */
+/** A test exposed as the target {@code test:CLASS#TEST}, so that its schedules can be replayed, shown and debugged. */
 public final class TestSource implements TargetSource {
     private final TestSelection subject;
     private final List<Path> classPath;
@@ -31,7 +31,7 @@ public final class TestSource implements TargetSource {
         factory = forWorker();
     }
 
-    /** Returns true if the name of a target stands for a test. */
+    /** Returns true if a target name refers to a test. */
     public static boolean names(String target) {
         return target.startsWith(Interleaving.TARGET);
     }
@@ -41,7 +41,7 @@ public final class TestSource implements TargetSource {
         return factory;
     }
 
-    /** Loads the classes again, because mocking libraries change the loaded classes. */
+    /** Reloads the classes, because mocking libraries modify loaded classes. */
     @Override
     public TargetFactory forWorker() {
         TestLoader loader = new TestLoader(TestClasses.on(classPath));

@@ -15,15 +15,15 @@ final class TestTally {
     Long firstFailed;
     UncontrolledBehavior rejection;
 
-    /** True if the framework has skipped the test on purpose. */
+    /** True if the framework deliberately skipped the test. */
     boolean skipped;
     /** See {@link TestVerdict.Executions#neglected}. */
     boolean neglected;
 
-    /** A failing trial, if possible one in which no other test has failed before; or null. */
+    /** A failing trial, preferably one in which no other test failed first; or null. */
     Trial failing;
 
-    /** True if {@link #failing} is the replay of a kept schedule. */
+    /** True if {@link #failing} is the replay of a regression schedule. */
     boolean kept;
 
     /** A passing trial, or null. */
@@ -38,7 +38,7 @@ final class TestTally {
     private final Function<Trial, String> signatureOf;
     private final Predicate<String> listed;
 
-    /** Creates the tally of a test without known failures. */
+    /** Creates the tally for a test with no known failures. */
     TestTally() {
         this(trial -> "", any -> false);
     }
@@ -49,7 +49,7 @@ final class TestTally {
         this.listed = listed;
     }
 
-    /** Counts the result of an execution of the search. */
+    /** Counts the result of a search execution. */
     void add(String test, Trial trial, int execution) {
         executions += trial.passed(test) || trial.failed(test) ? 1 : 0;
         if (trial.failed(test)) {
@@ -84,7 +84,7 @@ final class TestTally {
         return trial.excess(test) == null && trial.failedBefore(test).isEmpty() && other.failedBefore(test).isPresent();
     }
 
-    /** Records the result of a kept schedule. */
+    /** Records the result of a regression schedule. */
     void addKept(String test, Trial trial) {
         if (trial.failed(test)) {
             addFailure(trial, true, true);
@@ -95,7 +95,7 @@ final class TestTally {
 
     /**
      * Returns true if the test is flaky, or has failed in so many schedules that it is not expected to pass. A known
-     * failure settles nothing, because further schedules may show another.
+     * failure is not conclusive, because further schedules may reveal a new failure.
      */
     boolean isSettledFailure() {
         return failing != null && !isListed() && (passing != null || executions >= ClassSearch.FEWEST_SCHEDULES);

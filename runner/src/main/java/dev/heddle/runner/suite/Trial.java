@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One execution of some tests, with its results.
+ * One execution of a set of tests, with its results.
  *
- * @param failures the failures by the names of their tests
+ * @param failures the failures by test name
  * @param steps the number of steps that the execution took
- * @param fingerprint a hash of the sequence of the steps, and of the places of preemptions
- * @param shared the variables that several threads are known to touch
- * @param unreached a preemption of the order whose place the code has not reached, or null
+ * @param fingerprint a hash of the step sequence and the preemption locations
+ * @param shared the variables that several threads are known to access
+ * @param unreached a scheduled preemption whose location was never reached, or null
  */
 record Trial(
         Interleaving interleaving, TestProgress progress, Map<String, TestFailure> failures, long steps,
         long fingerprint,
         Set<String> shared, Preempt unreached) {
-    /** Returns true if a test has passed. The fixture passes unless it reports a failure. */
+    /** Returns true if a test passed. The fixture passes unless it reports a failure. */
     boolean passed(String test) {
         TestResult result = progress.result(test);
         return result == null
@@ -35,12 +35,12 @@ record Trial(
         return failures.containsKey(test);
     }
 
-    /** Returns the reason why a test was rejected, or null. */
+    /** Returns the reason why a test is unsupported, or null. */
     UncontrolledBehavior rejection(String test) {
         return failed(test) ? null : uncontrolled(test);
     }
 
-    /** Returns the limit that a failed test has exceeded, or null. */
+    /** Returns the limit that a failed test exceeded, or null. */
     UncontrolledBehavior excess(String test) {
         return failed(test) ? uncontrolled(test) : null;
     }
@@ -56,12 +56,12 @@ record Trial(
         return List.copyOf(progress.results().keySet());
     }
 
-    /** Returns true if a test has failed with the same type of exception, at the same line, as in another trial. */
+    /** Returns true if a test failed with the same exception type, at the same line, as in another trial. */
     boolean failedAs(Trial other, String test) {
         return failed(test) && failures.get(test).violation().sameSignature(other.failures.get(test).violation());
     }
 
-    /** Returns the first test that failed, if that is not the given one. */
+    /** Returns the first test that failed, unless it is the given test. */
     Optional<String> failedBefore(String test) {
         return failures.keySet().stream().findFirst().filter(first -> !first.equals(test));
     }

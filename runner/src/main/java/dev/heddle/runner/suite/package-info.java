@@ -1,2 +1,2 @@
-/** Runs existing tests in many schedules, and explains those that fail in some of them. */
+/** Runs existing tests under many schedules, and explains those that fail under some of them. */
 package dev.heddle.runner.suite;

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The result of one test, or of a scenario, in all its executions.
+ * The result of one test, or of a scenario, across all its executions.
  *
  * @param className the test's class, or the scenario's name
- * @param test the test's name, or the property that a scenario has violated; empty for a scenario as a whole
+ * @param test the test's name, or the property that a scenario violated; empty for a scenario as a whole
  * @param files the saved failure, or null
  */
 public record TestVerdict(
@@ -24,10 +24,10 @@ public record TestVerdict(
     /**
      * The reason for an outcome.
      *
-     * @param message one line about a test that has not passed, otherwise an empty string
+     * @param message one line describing a test that did not pass, otherwise an empty string
      * @param details further lines, such as the explanation of a failure
-     * @param cause the one line of the details that says most, or an empty string
-     * @param followsFixture true if the outcome only follows from that of the class's fixture
+     * @param cause the most informative detail line, or an empty string
+     * @param followsFixture true if the outcome is merely inherited from the class's fixture
      */
     public record Reason(String message, List<String> details, String cause, boolean followsFixture) {
         public static final Reason FIXTURE_FAILED =
@@ -50,30 +50,30 @@ public record TestVerdict(
         }
     }
 
-    /** The outcomes, the worst first. */
+    /** The outcomes, worst first. */
     public enum Kind {
-        /** The test has failed in all orders that were tried, or could not be run. */
+        /** The test failed under every schedule tried, or could not be run. */
         FAILED,
-        /** The test has failed in some orders. */
+        /** The test failed under some schedules. */
         FLAKY,
         /** The test needs something that Heddle cannot simulate. */
         UNSUPPORTED,
         /** The test needs something that Heddle cannot simulate, and the user accepts that. */
         ACCEPTED,
-        /** The test has failed only in accepted ways. */
+        /** The test failed, but all its failures are accepted. */
         KNOWN,
-        /** The test has passed, although it is listed with a schedule in which it used to fail. */
+        /** The test passed, although it is listed with a schedule in which it used to fail. */
         FIXED,
         PASSED,
         SKIPPED;
 
-        /** Returns the name in reports. */
+        /** Returns the name used in reports. */
         public String id() {
             return this == KNOWN ? "known to fail" : this == ACCEPTED ? "accepted as unsupported"
                     : name().toLowerCase(Locale.ROOT);
         }
 
-        /** Returns the stable value in the JSON of {@code heddle test}. */
+        /** Returns the stable value used in the JSON output of {@code heddle test}. */
         public String jsonValue() {
             return ignoringAcceptance() == UNSUPPORTED ? "rejected" : ignoringAcceptance().id();
         }
@@ -96,9 +96,9 @@ public record TestVerdict(
     /**
      * The executions of a test.
      *
-     * @param firstFailed the number of the first that failed, from 0; null if none did
-     * @param seconds the test's share of the real time that its class took
-     * @param neglected true if the test is concurrent, but the time budget has left it only the default schedule
+     * @param firstFailed the 0-based index of the first failing execution; null if none did
+     * @param seconds the test's portion of the real time that its class took
+     * @param neglected true if the test is concurrent, but the time budget limited it to the default schedule
      * @param signatures the signatures of its failures
      */
     public record Executions(
@@ -117,7 +117,7 @@ public record TestVerdict(
     }
 
     /**
-     * The files of a failure. Each is null if it could not be written.
+     * The files saved for a failure. Each is null if it could not be written.
      *
      * @param replay the command that replays the schedule
      */
@@ -136,13 +136,13 @@ public record TestVerdict(
         return reason.details;
     }
 
-    /** Returns the verdict of tests that belong to no class, such as those of Cucumber, given the name of one. */
+    /** Returns the verdict for tests that belong to no class, such as Cucumber tests, given an example test name. */
     public static TestVerdict withoutClass(String example) {
         return new TestVerdict("(no class)", example, Kind.UNSUPPORTED, Executions.NONE,
                 "and other tests that belong to no class cannot be run", List.of(), null);
     }
 
-    /** Returns this verdict for a user who accepts unsupported tests, or does not. */
+    /** Returns this verdict, adjusted for whether the user accepts unsupported tests. */
     public TestVerdict accepting(boolean unsupported) {
         return unsupported && outcome == Kind.UNSUPPORTED ? with(Kind.ACCEPTED, reason) : this;
     }
@@ -162,12 +162,12 @@ public record TestVerdict(
         return outcome == Kind.FAILED || outcome == Kind.FLAKY;
     }
 
-    /** Returns true if the test has passed in all its orders. */
+    /** Returns true if the test passed under every schedule. */
     public boolean hasPassed() {
         return outcome.ignoringAcceptance() == Kind.PASSED;
     }
 
-    /** Returns the lines that a terminal shows: none for a test that has simply passed, one for an accepted failure. */
+    /** Returns the lines to show in the terminal: none for a test that simply passed, one for an accepted failure. */
     public List<String> news() {
         return message().isEmpty() && details().isEmpty() || reason.followsFixture ? List.of()
                 : outcome == Kind.KNOWN ? List.of(headline()) : lines();
@@ -187,7 +187,7 @@ public record TestVerdict(
         return lines;
     }
 
-    /** Returns the details, followed by the way to the saved files. */
+    /** Returns the details, followed by the replay command and the report page's path. */
     public List<String> explanation() {
         List<String> lines = detailsAndReplay();
         if (files != null && files.page != null) {
@@ -201,7 +201,7 @@ public record TestVerdict(
         return Stream.concat(Stream.of(headline()), explanation().stream().map(line -> "  " + line)).toList();
     }
 
-    /** Returns this verdict with another outcome, and another reason. */
+    /** Returns a copy of this verdict with a different outcome and reason. */
     public TestVerdict with(Kind otherOutcome, Reason otherReason) {
         return new TestVerdict(className, test, otherOutcome, executions, otherReason, files);
     }

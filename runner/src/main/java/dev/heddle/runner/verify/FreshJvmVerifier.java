@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Verifies schedules with {@code heddle replay} in a child JVM.
  *
  * @param options additional options, such as the classpath
- * @param notes receives a remark if the replay ended without a result
+ * @param notes receives a note if the replay ended without a result
  */
 public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl control, Consumer<String> notes)
         implements Verifier {

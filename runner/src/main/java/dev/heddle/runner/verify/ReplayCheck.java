@@ -8,9 +8,9 @@ import dev.heddle.runner.save.RunFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The verification of a scenario's saved schedules. */
+/** A verifier for a scenario's saved schedules. */
 public record ReplayCheck(RunContext context, ResolvedTarget target, RunFiles files) {
-    /** Verifies a saved schedule. Renames the file and its hashes if the replay does not show the violation. */
+    /** Verifies a saved schedule. Renames the file and its hashes if the replay does not reproduce the violation. */
     public Verified verify(Path file, Schedule schedule, String nameIfFailed) {
         context.listener().begins("replaying " + file.getFileName());
         if (schedule.header().timing().simulated()) {

@@ -26,7 +26,7 @@ public final class SecondHashes {
 
     private SecondHashes() {}
 
-    /** Returns the file for the hashes of a schedule file. */
+    /** Returns the hash file for a schedule file. */
     public static Path beside(Path schedule) {
         return schedule.resolveSibling(schedule.getFileName().toString().replaceFirst("(\\.schedule)?$", ".hashes"));
     }
@@ -45,7 +45,7 @@ public final class SecondHashes {
     }
 
     /**
-     * Compares a replay with the hashes beside its schedule file.
+     * Compares a replay with the hashes stored next to its schedule file.
      *
      * @return the first difference as a sentence, or null if there is none or the schedule was edited
      */
@@ -65,7 +65,7 @@ public final class SecondHashes {
         return null;
     }
 
-    /** Returns the time in seconds of a line, or {@code Long.MAX_VALUE} for an empty line. */
+    /** Returns a line's time in seconds, or {@code Long.MAX_VALUE} for an empty line. */
     private static long second(String line) {
         return line.isEmpty() ? Long.MAX_VALUE : Long.parseLong(line.substring(0, line.indexOf('s')));
     }

@@ -1,2 +1,2 @@
-/** Stage 2, verify: checks that a saved schedule repeats its failure. */
+/** Stage 2, verify: checks that a saved schedule reproduces its failure. */
 package dev.heddle.runner.verify;

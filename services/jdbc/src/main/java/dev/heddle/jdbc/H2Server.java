@@ -26,7 +26,7 @@ import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** The embedded H2 of one execution. All connections use the scenario's H2, even if a process has its own. */
+/** The embedded H2 database for one execution. All connections use the scenario's H2, even if a process has its own. */
 public final class H2Server {
     public static final String PREFIX = "jdbc:h2:mem:";
     private static final long RETRY_NANOS = 100_000_000;
@@ -38,7 +38,10 @@ public final class H2Server {
     private final ServiceCalls calls;
     private final Driver driver;
 
-    /** Starts an empty database. All nodes then share H2's static fields, and their connections lead here. */
+    /**
+     * Starts an empty database. All nodes then share H2's static fields, and their connections are redirected to this
+     * database.
+     */
     public H2Server(String url, ServiceContext context)
             throws ReflectiveOperationException, NoSuchAlgorithmException, SQLException {
         this.url = url;
@@ -136,7 +139,7 @@ public final class H2Server {
         }
     }
 
-    /** Returns the rows that a query selects. The search ends if it fails. */
+    /** Returns the rows that a query selects. A failed query ends the search. */
     public static List<List<Object>> rows(Connection connection, String query) {
         try (Statement statement = connection.createStatement(); ResultSet result = statement.executeQuery(query)) {
             List<List<Object>> rows = new ArrayList<>();

@@ -79,7 +79,7 @@ public final class CommittedRows {
     }
 
     /**
-     * Returns the rows of a query.
+     * Returns a query's result rows.
      *
      * @throws NodeDownException if the query cannot run now, but may run later
      * @throws HookError if the query is invalid

@@ -8,9 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The invariant that no two nodes of a data center run the same singleton or entity at the same time.
- */
+/** The invariant that no two nodes in a data center run the same singleton or entity at the same time. */
 public record OneAtATime(String id, UniqueActor.Kind kind) implements Invariant {
     /** The invariants for singletons and for entities. */
     public static final List<Invariant> ALL = List.of(

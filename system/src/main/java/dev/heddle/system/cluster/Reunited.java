@@ -28,7 +28,7 @@ public final class Reunited {
         return null;
     }
 
-    /** @param view null if the node is not running, which has a failure signature of its own */
+    /** @param view null if the node is not running, a case with its own failure signature */
     static Violation violation(String node, ClusterView view, int members) {
         if (view == null) {
             return Violation.of("reunited", List.of(node), node + " is not running")

@@ -37,7 +37,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A scenario's description in the terms of the engine, with its defaults. */
+/** A scenario's description in the engine's terms, with defaults applied. */
 public final class Definition {
     /** The default number of commands if some of them are sessions, each of which makes several calls. */
     private static final int DEFAULT_SESSIONS = 12;

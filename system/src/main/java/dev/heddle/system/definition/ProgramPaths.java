@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The resolver of a {@link Program}'s classpath. */
+/** A resolver for a {@link Program}'s classpath. */
 public final class ProgramPaths {
     private ProgramPaths() {}
 
     /**
-     * Returns the directories and jars of a program, and downloads them if necessary.
+     * Returns a program's directories and jars, downloading them if necessary.
      *
      * @throws IllegalArgumentException if a directory cannot be listed, or an artifact cannot be resolved
      */

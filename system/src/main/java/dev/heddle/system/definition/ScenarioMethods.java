@@ -26,8 +26,9 @@ public final class ScenarioMethods {
     private ScenarioMethods() {}
 
     /**
-     * Returns the methods by name. A lambda is named after its enclosing method. If that is a constructor, as in a
-     * Scala suite, or has several scenarios, a checksum of the lambda's code follows, as in {@code sells-5f3a09c1}.
+     * Returns the methods by name. A lambda is named after its enclosing method. If that method is a constructor, as in
+     * a Scala suite, or contains several scenarios, a checksum of the lambda's code is appended, as in {@code
+     * sells-5f3a09c1}.
      */
     public static Map<String, Method> of(Class<?> type) {
         Map<String, Method> named = new LinkedHashMap<>();
@@ -41,7 +42,7 @@ public final class ScenarioMethods {
                 boolean shared = INITIALIZERS.contains(outer)
                         || methods.stream().filter(other -> enclosing(other.getName()).equals(outer)).count() > 1;
                 String name = shared ? outer + "-" + SimulatedJvm.outside(() -> LambdaDigest.of(method)) : outer;
-                // Only copies of the same code are left to be numbered.
+                // Only lambdas with identical code still need to be numbered.
                 String unique = name;
                 for (int i = 2; named.containsKey(unique); i++) {
                     unique = name + "-" + i;

@@ -1,2 +1,2 @@
-/** A scenario's method and its description, in the terms of the engine. */
+/** A scenario's method and its description, in the engine's terms. */
 package dev.heddle.system.definition;

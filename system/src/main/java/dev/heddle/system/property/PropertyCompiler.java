@@ -10,7 +10,7 @@ import dev.heddle.invariants.linearizability.Replies;
 import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.definition.Definition;
 
-/** The translation of a scenario's properties into invariants of the engine. */
+/** A compiler from a scenario's properties to engine invariants. */
 public final class PropertyCompiler {
     private final Definition scenario;
 
@@ -47,7 +47,7 @@ public final class PropertyCompiler {
                     event -> available.serves() == null || KeptReply.isAbsent(event.reply()) ? !event.error()
                             : available.serves().test(KeptReply.in(event.reply())));
         } else if (property instanceof PropertySpec.CommandsSurvive survive) {
-            // Availability has to wait for the queries of this invariant.
+            // Availability has to wait for this invariant's queries.
             scenario.readBacks = new AcknowledgedCommands(scenario, survive.acknowledgements());
             return scenario.readBacks;
         } else if (property instanceof PropertySpec.LeakLimit limit) {

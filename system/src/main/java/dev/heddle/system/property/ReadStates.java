@@ -378,7 +378,7 @@ public final class ReadStates implements States {
                 cluster.text(replies.subList(unshown, replies.size())));
     }
 
-    /** Returns a condition with a new monitor state, which the text of its violation shows. */
+    /** Returns a condition with fresh monitor state, which is shown in its violation message. */
     static Predicate<States> monitoring(PropertySpec.Condition condition) {
         Object ofExecution = condition.monitor() == null ? null : condition.monitor().get();
         return states -> {

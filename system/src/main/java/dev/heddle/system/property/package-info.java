@@ -1,2 +1,2 @@
-/** The API's properties as invariants of the engine, and the states that they read. */
+/** The API's properties as engine invariants, and the states that they read. */
 package dev.heddle.system.property;

@@ -69,7 +69,7 @@ public final class ServiceCalls implements ServiceContext {
     public Object invoke(Service<?> service, Method method, Object[] arguments) throws Throwable {
         SimulatedThread caller = SimulatedThread.current();
         if (caller != null && caller.owner() != null && !caller.owner().node().up()) {
-            // The code of a crashed node is being unwound, and must have no effect.
+            // A crashed node's code is being unwound, and must have no effect.
             throw new ProcessEnded();
         }
         Object result = caller == null
@@ -113,12 +113,12 @@ public final class ServiceCalls implements ServiceContext {
         return reply;
     }
 
-    /** Registers the server of an embedded service for this execution, so that advice can find it. */
+    /** Registers an embedded service's server for this execution, so that advice can find it. */
     public void register(Object server) {
         servers.add(server);
     }
 
-    /** Returns the registered servers of a type in the running code's scenario, or none outside of a scenario. */
+    /** Returns the registered servers of the given type in the current scenario, or none outside of a scenario. */
     public static <T> Stream<T> registered(Class<T> type) {
         Carrier carrier = Carrier.current();
         return carrier != null && carrier.process().jvm().attachment() instanceof ServiceCalls calls

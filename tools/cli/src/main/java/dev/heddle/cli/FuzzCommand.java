@@ -96,7 +96,7 @@ final class FuzzCommand extends Subcommand {
         return !settings().get(Settings.NO_MINIMIZE) && !isMergedLater();
     }
 
-    /** Returns true for a shard, unless a build judges it by itself. */
+    /** Returns true for a shard, unless a build evaluates that shard separately. */
     private boolean isMergedLater() {
         return settings().has(Settings.SHARD) && !asTest;
     }

@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code heddle merge}: combines the results of {@code fuzz --shard}. Runs {@code fuzz} on the failing executions only,
- * which gives the result of a single-machine run. For {@code test}, it sums up the verdicts of shards and modules.
+ * which gives the same result as a single-machine run. For {@code test}, it aggregates the verdicts of shards and
+ * modules.
  *
  * <p>The results are not trusted: the classpath and all other files come from the command line only.
  */

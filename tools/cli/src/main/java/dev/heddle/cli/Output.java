@@ -127,7 +127,7 @@ final class Output {
         }
     }
 
-    /** Returns the result of a command that has ended early. */
+    /** Returns the result of a command that ended early. */
     synchronized Json ended(int exit, String message) {
         Json object = JsonParts.result(exit, message);
         return seed == null ? object : object.put("seed", seed);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A command that replays a saved schedule, and writes the execution in some format. */
+/** A command that replays a saved schedule, and writes the execution in a particular format. */
 abstract sealed class RenderCommand extends Subcommand {
     private static final String OUT = "--output";
 
@@ -52,7 +52,7 @@ abstract sealed class RenderCommand extends Subcommand {
         ScheduleFile source = readSchedule(file);
         RecordedReplay replay = replay(source);
         ReplayVerdict verdict = ReplayVerdict.of(source, replay.result());
-        // Showing a violation is a success.
+        // Showing a violation counts as success.
         int exit = verdict.exit() == ExitCode.VIOLATION ? ExitCode.OK : verdict.exit();
         Json result = JsonParts.result(verdict.outcome(), exit, verdict.message())
                 .put("schedule", file).put("violation", verdict.violation());

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  *
  * @param frontier the number of the first unassigned execution
  * @param bound the number of the first execution that is not needed
- * @param nanos the time between the beginning of the search and the last change
+ * @param nanos the time from the start of the search to the last change
  * @param blocks the assigned but unfinished executions
  * @param failures the lowest execution number for each kind of failure
  */

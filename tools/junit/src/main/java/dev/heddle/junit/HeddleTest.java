@@ -16,11 +16,11 @@ import org.junit.platform.commons.annotation.Testable;
  * Tests the scenario that a method returns. Each of its regression schedules is a test case, and one more case searches
  * for failures. The method takes no parameters or a {@code Setup}.
  *
- * <p>Heddle calls the method in a class loader of its own. Jupiter's {@code Tag} and {@code Disabled} apply, but its
+ * <p>Heddle calls the method in a separate class loader. Jupiter's {@code Tag} and {@code Disabled} apply, but its
  * lifecycle methods, conditions and extensions do not.
  *
- * <p>System properties and configuration parameters such as {@code heddle.seed} replace the annotation's values,
- * for example for a longer search at night. docs/settings.md lists all settings.
+ * <p>System properties and configuration parameters such as {@code heddle.seed} override the annotation's values,
+ * for example for a longer nightly search. docs/settings.md lists all settings.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -14,7 +14,7 @@ import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 
-/** A method with {@link HeddleTest}, or its class. */
+/** A method annotated with {@link HeddleTest}, or its class. */
 final class ScenarioDescriptor extends AbstractTestDescriptor {
     final Class<?> testClass;
     final AnnotatedElement element;
@@ -62,13 +62,13 @@ final class ScenarioDescriptor extends AbstractTestDescriptor {
         return ofJupiter("Disabled").filter(type -> AnnotationSupport.isAnnotated(element, type)).isPresent();
     }
 
-    /** Returns an annotation type of Jupiter, which a project need not have. */
+    /** Returns a Jupiter annotation type, which may be missing from the project's classpath. */
     private static Optional<Class<? extends Annotation>> ofJupiter(String name) {
         return ReflectionSupport.tryToLoadClass("org.junit.jupiter.api." + name).toOptional()
                 .map(type -> type.asSubclass(Annotation.class));
     }
 
-    /** Adds a case of this method. Reports name it like an invocation of a parameterized test. */
+    /** Adds a test case for this method. Reports name it like an invocation of a parameterized test. */
     TestDescriptor addCase(String name) {
         String numbered = getDisplayName() + "[" + (getChildren().size() + 1) + "]";
         var test = new AbstractTestDescriptor(getUniqueId().append("case", name), name, getSource().orElseThrow()) {

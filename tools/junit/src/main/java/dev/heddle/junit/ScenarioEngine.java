@@ -23,7 +23,7 @@ import org.junit.platform.engine.support.descriptor.EngineDescriptor;
 import org.junit.platform.engine.support.discovery.EngineDiscoveryRequestResolver;
 import org.opentest4j.TestAbortedException;
 
-/** The engine for methods with {@link HeddleTest}. Jupiter cannot run them, because they return a value. */
+/** The engine for methods annotated with {@link HeddleTest}. Jupiter cannot run them, because they return a value. */
 public final class ScenarioEngine implements TestEngine {
     /** The annotation elements that are not named after a setting. */
     private static final Set<String> NO_SETTINGS =

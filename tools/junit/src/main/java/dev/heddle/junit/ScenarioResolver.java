@@ -17,7 +17,7 @@ import org.junit.platform.engine.discovery.MethodSelector;
 import org.junit.platform.engine.discovery.UniqueIdSelector;
 import org.junit.platform.engine.support.discovery.SelectorResolver;
 
-/** The discovery of methods with {@link HeddleTest}. */
+/** A resolver that discovers methods annotated with {@link HeddleTest}. */
 final class ScenarioResolver implements SelectorResolver {
     static List<Method> methods(Class<?> type) {
         return Modifier.isAbstract(type.getModifiers()) ? List.of()
@@ -29,7 +29,7 @@ final class ScenarioResolver implements SelectorResolver {
         Class<?> type = selector.getJavaClass();
         Set<DiscoverySelector> children = new LinkedHashSet<>();
         methods(type).forEach(method -> children.add(DiscoverySelectors.selectMethod(type, method)));
-        // Builds select only the outer class of @Nested tests.
+        // Build tools select only the outer class of @Nested tests.
         Stream.of(type.getDeclaredClasses()).filter(HeddleEngine::isInner)
                 .forEach(inner -> children.add(DiscoverySelectors.selectClass(inner)));
         return children.isEmpty() ? Resolution.unresolved()
@@ -42,7 +42,7 @@ final class ScenarioResolver implements SelectorResolver {
         return resolve(selector.getJavaClass(), selector.getMethodName(), context);
     }
 
-    /** Resolves the id of a class, a method or a case, as when a failed test is run again. */
+    /** Resolves the id of a class, a method or a test case, as when a failed test is rerun. */
     @Override
     public Resolution resolve(UniqueIdSelector selector, Context context) {
         List<UniqueId.Segment> segments = selector.getUniqueId().getSegments();

@@ -126,7 +126,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return ofPom.overriddenBy(given);
     }
 
-    /** Returns false if a setting that this goal lacks is probably meant for another goal of the build. */
+    /** Returns false if a setting that this goal does not support is probably meant for another goal in the build. */
     boolean warnsAboutOtherSettings() {
         return calledDirectly();
     }
@@ -198,7 +198,7 @@ abstract class HeddleMojo extends AbstractMojo {
         }
     }
 
-    /** Fails the goal if a report has errors, or failures that were logged before. */
+    /** Fails the goal if any report contains errors or failures. The failures have already been logged. */
     final void requireAllPassed(List<TestReport> all) throws MojoExecutionException, MojoFailureException {
         requireNoErrors(all.stream().flatMap(report -> report.errors().stream()).distinct().toList());
         long failures = all.stream().mapToLong(report -> report.count(TestReport.Status.FAILED)).sum();

@@ -42,7 +42,7 @@ import org.eclipse.aether.util.repository.DefaultProxySelector;
 import org.sonatype.plexus.components.cipher.DefaultPlexusCipher;
 import org.sonatype.plexus.components.sec.dispatcher.DefaultSecDispatcher;
 
-/** The user's {@code settings.xml}, merged with that of the Maven installation if there is one. */
+/** The user's {@code settings.xml}, merged with the Maven installation's, if there is one. */
 record MavenSettings(Settings settings) {
     static MavenSettings read() throws SettingsBuildingException {
         SettingsBuildingRequest request = new DefaultSettingsBuildingRequest()
@@ -61,13 +61,13 @@ record MavenSettings(Settings settings) {
         return new File(System.getProperty("user.home"), ".m2/" + name);
     }
 
-    /** Returns the settings of the Maven on the {@code PATH}, or null. */
+    /** Returns the settings of the Maven installation on the {@code PATH}, or null. */
     private static File globalFile() {
         for (String directory : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)) {
             try {
                 return Path.of(directory, "mvn").toRealPath().resolveSibling("../conf/settings.xml").toFile();
             } catch (IOException absent) {
-                // A later directory may have it.
+                // A later directory may contain it.
             }
         }
         return null;

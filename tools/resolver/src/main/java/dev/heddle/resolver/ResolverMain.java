@@ -22,13 +22,13 @@ import org.eclipse.aether.supplier.RepositorySystemSupplier;
 import org.eclipse.aether.util.artifact.JavaScopes;
 import org.eclipse.aether.util.filter.DependencyFilterUtils;
 
-/** Resolves the runtime classpath of some artifacts, in the order that a Maven project would have. */
+/** Resolves the runtime classpath of the given artifacts, in the order that a Maven project would use. */
 public final class ResolverMain {
     private ResolverMain() {}
 
     /**
-     * Writes the classpath to a file, or prints the error and exits with 1. Standard input has further system
-     * properties, which may contain passwords.
+     * Writes the classpath to a file, or prints the error and exits with code 1. Standard input supplies additional
+     * system properties, which may contain passwords.
      *
      * @param arguments the file, followed by each {@code GROUP:ARTIFACT:VERSION[:CLASSIFIER]}
      */
@@ -40,7 +40,7 @@ public final class ResolverMain {
             Files.writeString(Path.of(arguments[0]), classpath(dependencies));
         } catch (RepositoryException | SettingsBuildingException | ModelBuildingException e) {
             System.err.println(e.getMessage());
-            // Only the causes say why a download has failed.
+            // Only the causes explain why a download failed.
             Stream.iterate(e.getCause(), Objects::nonNull, Throwable::getCause).map(Throwable::getMessage)
                     .filter(message -> message != null && !e.getMessage().contains(message))
                     .reduce((outer, inner) -> outer.contains(inner) ? outer : inner).ifPresent(System.err::println);

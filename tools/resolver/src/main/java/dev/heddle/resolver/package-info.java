@@ -1,2 +1,2 @@
-/** A program that resolves Maven coordinates with Maven Resolver. It runs in a JVM of its own. */
+/** A program that resolves Maven coordinates with Maven Resolver. It runs in a separate JVM. */
 package dev.heddle.resolver;

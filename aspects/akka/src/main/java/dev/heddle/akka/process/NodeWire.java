@@ -227,8 +227,8 @@ final class NodeWire implements ProcessWire {
         }
 
         /**
-         * Runs code if the message that was just sent to an address cannot wait any longer for a system there. Does
-         * nothing in a scenario, in which {@link #keep} reports the missing peer instead.
+         * Runs code if the message that was just sent to an address times out waiting for an actor system there. Does
+         * nothing in a scenario, where {@link #keep} reports the missing peer instead.
          */
         void ifUnreachable(SystemAddress other, Runnable code) {
             if (!process.hasPeers() && addresses.at(other) == null) {

@@ -24,7 +24,7 @@ public final class SharedAdvice {
     private static final List<String> STATELESS =
             List.of("akka.actor.", "akka.event.", "akka.persistence.", "akka.serialization.", "akka.util.");
 
-    /** The extensions of Akka whose sockets would belong to none of the nodes. */
+    /** The Akka extensions whose sockets would not belong to any node. */
     private static final Set<String> SOCKETS =
             Set.of("akka.io.Dns$", "akka.io.Tcp$", "akka.io.Udp$", "akka.io.UdpConnected$");
 

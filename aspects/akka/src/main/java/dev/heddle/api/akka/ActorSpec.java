@@ -19,8 +19,8 @@ public final class ActorSpec<A, S> implements NodeSpec.Actor<S> {
     /**
      * The description of the actor. It is public only so that Heddle can read it.
      *
-     * @param factory creates the actor at each start of the node
-     * @param firstMessages create the messages that the actor receives at each start
+     * @param factory creates the actor each time the node starts
+     * @param firstMessages create the messages that the actor receives each time it starts
      * @param stateOwner the class that the actor must have for its state to be read
      * @param reader reads the state from the live actor
      */

@@ -78,7 +78,7 @@ public final class Actors {
         return DefinedProperty.within(within, Reunited::invariant);
     }
 
-    /** Returns the property {@code majority-survives}, which the strategy keep-majority promises. */
+    /** Returns the {@code majority-survives} property, which the keep-majority strategy promises. */
     public static ProcessScenario.ProcessProperty majoritySurvives() {
         return (DefinedProperty) scenario -> new MajoritySurvives("majority-survives", scenario);
     }

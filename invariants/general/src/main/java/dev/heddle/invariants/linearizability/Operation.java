@@ -4,7 +4,7 @@ import dev.heddle.harness.invariant.Reply;
 import java.util.Objects;
 
 /**
- * One operation of a client. Times are positions in the history, so they only show the order of events.
+ * A single client operation. Times are positions in the history, so they only show the order of events.
  *
  * @param client the client that sent the command
  * @param command the text of the command

@@ -13,7 +13,7 @@ import java.util.Set;
  * the term of the previous entry, each with the nodes that held it.
  */
 final class EntryHistory {
-    /** A value at an index and term, with the nodes that held it, the earliest first. */
+    /** A value at an index and term, with the nodes that held it, earliest first. */
     private record Claim(Object value, Set<Integer> holders) {}
 
     /** The command of the entry at an index and term or, if {@code command} is false, the term before that entry. */
@@ -22,7 +22,7 @@ final class EntryHistory {
     /** A conflicting value and the node that held it. */
     record Other(int node, boolean command, Object value) {}
 
-    /** The claims about each subject, the latest first. */
+    /** The claims about each subject, newest first. */
     private final Map<Subject, List<Claim>> claims = new HashMap<>();
 
     /**

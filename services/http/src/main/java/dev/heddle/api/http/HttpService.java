@@ -37,7 +37,7 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
     private final URI url;
     /** Null if the service refuses all connections. */
     private final Supplier<S> handler;
-    /** The handler of this execution, which survives the crashes of the service's node. */
+    /** This execution's handler, which survives crashes of the service's node. */
     private S state;
 
     private HttpService(String url, Supplier<S> handler) {
@@ -65,7 +65,7 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
         return new HttpService<>(url, null);
     }
 
-    /** Returns the response to a request, or null if the handler has thrown. */
+    /** Returns the response to a request, or null if the handler threw. */
     private HttpMessage respond(HttpMessage message) {
         try {
             var request = new ServiceRequest(message.word(0), message.word(1), message.headers(), message.text());

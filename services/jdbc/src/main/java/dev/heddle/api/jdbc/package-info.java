@@ -1,4 +1,4 @@
-/** An embedded H2 as a service of a scenario. */
+/** An embedded H2 database as a scenario service. */
 @NullMarked
 package dev.heddle.api.jdbc;
 

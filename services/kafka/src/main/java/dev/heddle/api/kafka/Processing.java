@@ -35,7 +35,10 @@ public final class Processing {
         this.identity = identity;
     }
 
-    /** Identifies each record by a function, such as its key, instead of by its value. Returns this object. */
+    /**
+     * Identifies each record by a function's result, such as the record's key, instead of by its value. Returns this
+     * object.
+     */
     public Processing identifiedBy(Function<KafkaRecord, ?> id) {
         identity = id;
         return this;

@@ -88,7 +88,7 @@ public final class CommandSettings {
         return arguments;
     }
 
-    /** Returns true if {@link #arguments} may have returned a list, so that it cannot make {@code fuzz} use a file. */
+    /** Returns true if the list could have come from {@link #arguments}, and so cannot make {@code fuzz} use a file. */
     public static boolean areRecorded(List<String> arguments) {
         // The command line would read an argument that begins with @ as the name of a file with more arguments.
         return !arguments.isEmpty() && arguments.get(0).matches("[^-@\"'\\s].*") && arguments.stream().skip(1)
