@@ -157,7 +157,7 @@ public final class Settings {
 
     public static final Setting<Path> ACCEPT = add("accept", new Role(BOTH, PROCESS), FILE,
             "The list of accepted failures, which do not fail a run. Default: accepted-failures.txt in the"
-            + " regression directory.");
+                    + " regression directory.");
 
     public static final Setting<Boolean> WRITE_ACCEPTED = add("writeAccepted", new Role(BOTH, PROCESS), FLAG,
             "Add the flaky tests and the violations of this run to the list of accepted failures.");
