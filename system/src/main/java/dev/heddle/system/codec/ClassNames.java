@@ -89,7 +89,7 @@ final class ClassNames {
         return cached.orElse(null);
     }
 
-    /** Returns true if a name looks like a class name: {@code Place}, but not {@code location}. */
+    /** Returns true if a name looks like a class name: {@code Place}, but not {@code place}. */
     static boolean isClassName(String name) {
         int start = Math.max(name.lastIndexOf('.'), name.lastIndexOf('$', name.length() - 2)) + 1;
         return start < name.length() && Character.isUpperCase(name.charAt(start));
