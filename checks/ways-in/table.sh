@@ -88,7 +88,7 @@ interrupt() { # as judge
     bash -c "$2" >> "$log" 2>&1 < /dev/null &
     job=$!
     set +m
-    until grep -Eq '\] 1 test, [1-9][0-9,]* order' "$log" || ! kill -0 $job 2> /dev/null; do sleep 0.2; done
+    until grep -Eq '\] 1 test, [1-9][0-9,]* schedule' "$log" || ! kill -0 $job 2> /dev/null; do sleep 0.2; done
     kill -INT -- -$job 2> /dev/null || true
     status=0
     wait $job || status=$?
