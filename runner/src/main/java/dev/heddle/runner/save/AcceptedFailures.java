@@ -47,18 +47,18 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
      * The entry for one test or scenario.
      *
      * @param failures the {@linkplain FailureSignature signatures} of its failures
-     * @param order the text of its schedule; empty if it has none
+     * @param schedule the text of its schedule; empty if it has none
      */
-    public record Entry(Set<String> failures, String order) {
+    public record Entry(Set<String> failures, String schedule) {
         private static final Entry EMPTY = new Entry(Set.of(), "");
 
         private Entry with(Collection<String> more) {
-            return new Entry(new TreeSet<>(Stream.concat(failures.stream(), more.stream()).toList()), order);
+            return new Entry(new TreeSet<>(Stream.concat(failures.stream(), more.stream()).toList()), schedule);
         }
 
         private String text() {
             return failures.stream().map(failure -> FAILURE + failure + "\n").collect(Collectors.joining())
-                    + order.strip().indent(INDENT.length()).replaceAll("(?m)^ +$", "");
+                    + schedule.strip().indent(INDENT.length()).replaceAll("(?m)^ +$", "");
         }
     }
 
@@ -77,7 +77,7 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
                     entries.put(name, entry.with(List.of(line.substring(FAILURE.length()).strip())));
                 } else if (entry != null && (line.isBlank() || line.startsWith(INDENT))) {
                     entries.put(name,
-                            new Entry(entry.failures, entry.order + line.replaceFirst("^" + INDENT, "") + "\n"));
+                            new Entry(entry.failures, entry.schedule + line.replaceFirst("^" + INDENT, "") + "\n"));
                 } else if (!line.isBlank() && !line.startsWith("#")) {
                     name = line.strip();
                     entries.put(name, Entry.EMPTY);
@@ -103,15 +103,15 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
         return entries.getOrDefault(key(name), Entry.EMPTY).failures;
     }
 
-    public boolean hasOrder(String name) {
-        return !entries.getOrDefault(key(name), Entry.EMPTY).order.isBlank();
+    public boolean hasSchedule(String name) {
+        return !entries.getOrDefault(key(name), Entry.EMPTY).schedule.isBlank();
     }
 
     /** @throws UsageException if a schedule is malformed */
     public List<Schedule> schedules() {
-        return entries.keySet().stream().filter(this::hasOrder)
+        return entries.keySet().stream().filter(this::hasSchedule)
                 .map(name -> ScheduleFile.parse(file + ", the schedule of " + name,
-                        entries.get(name).order.strip() + "\n"))
+                        entries.get(name).schedule.strip() + "\n"))
                 .toList();
     }
 

@@ -67,7 +67,7 @@ final class ClassRun {
     }
 
     /** @throws UsageException if the classpath is not usable, or a replayed schedule does not match */
-    void runOrder(TestExecutor executor, int number) {
+    void runSchedule(TestExecutor executor, int number) {
         executor.load();
         try {
             search.run(executor, number);

@@ -38,7 +38,7 @@ final class ClassScheduler {
         ClassRun run();
     }
 
-    record RunOrder(ClassRun run, int number) implements Work {}
+    record RunSchedule(ClassRun run, int number) implements Work {}
 
     /** @param last false if the class has a new failure, and more schedules may follow */
     record Judge(ClassRun run, boolean last) implements Work {}
@@ -98,7 +98,8 @@ final class ClassScheduler {
         handedOutNanos.forEach((work, nanos) -> {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(clock.getAsLong() - nanos);
             if (seconds >= SLOW_SECONDS) {
-                lines.add(seconds + " s " + (work instanceof RunOrder ? "in one schedule of " : "in the analysis of ")
+                lines.add(seconds + " s "
+                        + (work instanceof RunSchedule ? "in one schedule of " : "in the analysis of ")
                         + work.run().className());
             }
         });
@@ -108,7 +109,7 @@ final class ClassScheduler {
     private void finish(Work done) {
         long startNanos = handedOutNanos.remove(done);
         Entry entry = entries.stream().filter(one -> one.run == done.run()).findFirst().orElseThrow();
-        if (done instanceof RunOrder interleaving) {
+        if (done instanceof RunSchedule interleaving) {
             entry.workers--;
             // The first execution has to load the classes, so it says nothing about the cost of the others.
             entry.spentNanos += interleaving.number() == 0 ? 0 : clock.getAsLong() - startNanos;
@@ -135,7 +136,7 @@ final class ClassScheduler {
             return null;
         }
         best.workers++;
-        return new RunOrder(best.run, (int) number);
+        return new RunSchedule(best.run, (int) number);
     }
 
     private boolean hasEnded(Entry entry) {

@@ -131,7 +131,7 @@ final class ClassVerdicts {
                     List.of("fix: " + tally.rejection.remedy()));
         }
         AcceptedFailures known = files.options().known();
-        if (tally.passing != null && known.hasOrder(name(test)) && !stopped.getAsBoolean()) {
+        if (tally.passing != null && known.hasSchedule(name(test)) && !stopped.getAsBoolean()) {
             return of(test, Kind.FIXED, tally, "now passes in its saved schedule; remove it from " + known.file(),
                     List.of());
         }

@@ -116,8 +116,8 @@ public final class SuiteRun {
         ClassScheduler.Work work = null;
         try {
             while ((work = scheduler.next(work)) != null) {
-                if (work instanceof ClassScheduler.RunOrder interleaving) {
-                    interleaving.run().runOrder(executor, interleaving.number());
+                if (work instanceof ClassScheduler.RunSchedule interleaving) {
+                    interleaving.run().runSchedule(executor, interleaving.number());
                 } else if (work instanceof ClassScheduler.Judge judge) {
                     List<TestVerdict> verdicts =
                             judge.run().judge(executor).stream().map(one -> one.accepting(acceptsUnsupported)).toList();

@@ -31,11 +31,11 @@ class ClassVerdictsTest {
         ClassRun run = new ClassRun(
                 TestSelection.parse(NAME), new FailureFiles(options, note -> {}), null, () -> false);
         try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
-            IntStream.range(0, EXECUTIONS).forEach(number -> run.runOrder(executor, number));
+            IntStream.range(0, EXECUTIONS).forEach(number -> run.runSchedule(executor, number));
             assertEquals(Kind.KNOWN, run.judge(executor).get(0).outcome());
 
             System.setProperty("unsupported", "true");
-            run.runOrder(executor, EXECUTIONS);
+            run.runSchedule(executor, EXECUTIONS);
             assertEquals(Kind.UNSUPPORTED, run.judge(executor).get(0).outcome());
         }
     }

@@ -180,7 +180,7 @@ class WholeBuildTest {
         ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "ReadsProperties#isUndisturbed"),
                 new FailureFiles(options(UNTIMED, AcceptedFailures.NONE), notes::add),
                 (tests, reason, limit) -> Map.of(), () -> false);
-        run.runOrder(executor(), 0);
+        run.runSchedule(executor(), 0);
         assertEquals(1, run.classProgress().failingTests());
 
         System.setProperty("disturbed", "false");
@@ -218,7 +218,7 @@ class WholeBuildTest {
                 });
         ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "Failures"), new FailureFiles(options, notes::add),
                 (tests, reason, limit) -> Map.of(), () -> false);
-        run.runOrder(executor(), 0);
+        run.runSchedule(executor(), 0);
         run.judge(executor());
 
         assertEquals(Set.of(2), Set.copyOf(counts));
