@@ -163,6 +163,14 @@ class HeddleTestTest {
         }
     }
 
+    @Tag("outer")
+    static class Outer {
+        class Inner {
+            @HeddleTest
+            void returnsNothing() {}
+        }
+    }
+
     /** The result of one test case. */
     private record Said(String name, TestExecutionResult.Status status, String message) {}
 
@@ -385,6 +393,12 @@ class HeddleTestTest {
         assertHas(only(finished(EngineTestKit.engine("heddle-scenarios").selectors(selectClass(Annotated.class))
                 .filters(TagFilter.includeTags("empty")))), TestExecutionResult.Status.FAILED,
                 "no method 'returnsNothing' without parameters that returns a dev.heddle.api.Scenario");
+    }
+
+    @Test
+    void anInnerClassHasTheTagsOfItsOuterClass() {
+        assertHas(only(finished(EngineTestKit.engine("heddle-scenarios").selectors(selectClass(Outer.class))
+                .filters(TagFilter.includeTags("outer")))), TestExecutionResult.Status.FAILED);
     }
 
     @Test

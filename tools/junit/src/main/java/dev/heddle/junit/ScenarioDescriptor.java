@@ -4,8 +4,10 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.TestDescriptor;
@@ -52,14 +54,22 @@ final class ScenarioDescriptor extends AbstractTestDescriptor {
         Set<TestTag> tags = new LinkedHashSet<>(getParent().map(TestDescriptor::getTags).orElse(Set.of()));
         ofJupiter("Tag").ifPresent(type -> {
             Method value = ReflectionSupport.findMethod(type, "value").orElseThrow();
-            AnnotationSupport.findRepeatableAnnotations(element, type)
+            scopes().flatMap(scope -> AnnotationSupport.findRepeatableAnnotations(scope, type).stream())
                     .forEach(tag -> tags.add(TestTag.create((String) ReflectionSupport.invokeMethod(value, tag))));
         });
         return tags;
     }
 
     boolean isDisabled() {
-        return ofJupiter("Disabled").filter(type -> AnnotationSupport.isAnnotated(element, type)).isPresent();
+        return ofJupiter("Disabled")
+                .filter(type -> scopes().anyMatch(scope -> AnnotationSupport.isAnnotated(scope, type))).isPresent();
+    }
+
+    /** Returns the elements whose annotations apply. For an inner class, these include its outer classes. */
+    private Stream<AnnotatedElement> scopes() {
+        return Stream.iterate(element, Objects::nonNull,
+                scope -> scope instanceof Class<?> type && HeddleEngine.isInner(type)
+                        ? type.getEnclosingClass() : null);
     }
 
     /** Returns a Jupiter annotation type, which may be missing from the project's classpath. */
