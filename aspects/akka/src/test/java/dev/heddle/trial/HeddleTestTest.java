@@ -171,6 +171,12 @@ class HeddleTestTest {
         }
     }
 
+    static class Overloaded extends Holds {
+        Scenario neverSpills() {
+            throw new AssertionError("this method is not a test");
+        }
+    }
+
     /** The result of one test case. */
     private record Said(String name, TestExecutionResult.Status status, String message) {}
 
@@ -399,6 +405,13 @@ class HeddleTestTest {
     void anInnerClassHasTheTagsOfItsOuterClass() {
         assertHas(only(finished(EngineTestKit.engine("heddle-scenarios").selectors(selectClass(Outer.class))
                 .filters(TagFilter.includeTags("outer")))), TestExecutionResult.Status.FAILED);
+    }
+
+    @Test
+    void anOverloadedScenarioIsRejected() {
+        List<String> messages = EngineTestKit.engine("heddle-scenarios").selectors(selectClass(Overloaded.class))
+                .execute().containerEvents().failed().stream().map(event -> said(event).message()).toList();
+        assertEquals(List.of("two scenarios are named 'neverSpills'; rename one of the methods"), messages);
     }
 
     @Test

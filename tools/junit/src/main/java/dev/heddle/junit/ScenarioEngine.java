@@ -1,5 +1,7 @@
 package dev.heddle.junit;
 
+import dev.heddle.api.Scenario;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.CallingTest;
 import dev.heddle.runner.check.CheckSettings;
 import dev.heddle.runner.check.ScenarioName;
@@ -9,8 +11,10 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.EngineDiscoveryRequest;
 import org.junit.platform.engine.EngineExecutionListener;
@@ -66,6 +70,7 @@ public final class ScenarioEngine implements TestEngine {
     }
 
     private static void runCases(ScenarioDescriptor parent, Method method, ExecutionRequest request) {
+        requireUniqueName(parent.testClass, method);
         String type = parent.testClass.getName();
         CheckSettings settings = settings(AnnotationSupport.findAnnotation(method, HeddleTest.class).orElseThrow());
         for (TestCase one : settings.cases(new ScenarioName(type, method.getName()), parent.testClass,
@@ -74,6 +79,17 @@ public final class ScenarioEngine implements TestEngine {
             TestDescriptor test = parent.addCase(one.name());
             request.getEngineExecutionListener().dynamicTestRegistered(test);
             report(test, request.getEngineExecutionListener(), one::run);
+        }
+    }
+
+    /** Rejects an overload that would be skipped or run instead, because a scenario is looked up by name alone. */
+    private static void requireUniqueName(Class<?> type, Method test) {
+        Predicate<Method> conflicts = other -> other.getName().equals(test.getName())
+                && other.getParameterCount() != test.getParameterCount()
+                && (AnnotationSupport.isAnnotated(other, HeddleTest.class)
+                        || other.getParameterCount() == 0 && Scenario.class.isAssignableFrom(other.getReturnType()));
+        if (!ReflectionSupport.findMethods(type, conflicts, HierarchyTraversalMode.TOP_DOWN).isEmpty()) {
+            throw new UsageException("two scenarios are named '" + test.getName() + "'; rename one of the methods");
         }
     }
 
