@@ -122,7 +122,7 @@ row() {
     done
     cell 3 unsupported expect "$tests" 'UnsupportedTest#startsAProgram' 'accept-unsupported|acceptUnsupported'
     cell 4 never-came-up expect "$scenario" 'n1 did not come up in'
-    cell 5 endless interrupt "${endless:-export HEDDLE_TIME=10m; $tests}" 'interrupted|its run has not ended'
+    cell 5 endless interrupt "${endless:-export HEDDLE_TIME=10m; $tests}" 'interrupted|its run did not finish'
 }
 
 print_table() {

@@ -8,7 +8,7 @@ saysOnce builds[2], "unknown strategy 'randon'; did you mean random?"
 saysOnce builds[3], 'unknown property -Dheddle.excutions; did you mean -Dheddle.executions?'
 saysOnce builds[4], 'com.example.GlassScenario, fuzz seed 1, 7 executions: passed'
 saysOnce builds[5], 'unknown element <excutions> in the configuration of heddle-maven-plugin; did you mean <executions> within <settings>?'
-saysOnce builds[6], 'the search checked nothing: no actor received a message after its start'
+saysOnce builds[6], 'the search checked nothing: no actor received a message after startup'
 def xml = new File(basedir, 'target/heddle-reports/TEST-com.example.BrokenScenario.xml').text
 assert xml.contains('errors="1"') && xml.contains('there is no water')
 return true

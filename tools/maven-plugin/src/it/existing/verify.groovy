@@ -6,7 +6,8 @@ assert log.contains('It passes if')
 assert log =~ /replay it with: mvn dev.heddle:heddle-maven-plugin:\S+:test .*-Dstage=ci .*-Dheddle.schedule=target.heddle.test/
 assert log.contains('3 tests, 30 schedules each: 1 flaky, 2 passed')
 assert new File(basedir, 'target/heddle-reports/TEST-com.example.FuturesTest.xml').text.contains('failures="1"')
-assert log.contains('1 test is unsupported, and so not checked; to accept unsupported tests, use -Dheddle.acceptUnsupported')
+assert log.contains('1 test is unsupported and therefore not checked; to accept unsupported tests,' +
+        ' use -Dheddle.acceptUnsupported')
 // The replayed test passes only with the settings of Surefire's second execution.
 def replay = log.substring(log.lastIndexOf('Building existing'))
 assert replay.contains('asking maven-surefire-plugin (second)') && replay.contains('1 passed')

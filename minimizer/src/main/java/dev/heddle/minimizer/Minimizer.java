@@ -141,7 +141,7 @@ public final class Minimizer {
     private void confirm(Execution result) {
         for (Execution again : replayTwice(result.schedule())) {
             if (again == null || !again.schedule().equals(result.schedule())) {
-                throw new UnreliableException("a shorter schedule showed the violation once and not again");
+                throw new UnreliableException("a shorter schedule showed the violation only once");
             }
         }
     }

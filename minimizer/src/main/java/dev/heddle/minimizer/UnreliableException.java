@@ -8,7 +8,7 @@ public final class UnreliableException extends RuntimeException {
 
     /** Creates the exception for a violation that occurs only sometimes. */
     public UnreliableException(String message) {
-        this(message + ": the target is not deterministic under control ('audit' finds out why)", false);
+        this(message + ": the target is not deterministic under Heddle (run 'audit' to find out why)", false);
     }
 
     private UnreliableException(String message, boolean absent) {

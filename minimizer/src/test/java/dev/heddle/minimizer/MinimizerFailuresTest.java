@@ -58,7 +58,7 @@ class MinimizerFailuresTest {
 
         UnreliableException e =
                 assertThrows(UnreliableException.class, () -> minimizer(onceOnly, 1).run(first(10)));
-        assertTrue(e.getMessage().contains("once and not again"), e.getMessage());
+        assertTrue(e.getMessage().contains("violation only once"), e.getMessage());
     }
 
     private static UncontrolledException uncontrolled() {

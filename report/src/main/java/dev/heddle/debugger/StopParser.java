@@ -37,7 +37,7 @@ public final class StopParser {
         } else if (node == null) {
             String name = subject.replaceFirst("\\..*", "");
             throw new DebuggerException("unknown node '" + name + "' in '" + subject + "'"
-                    + hint(name, session.nodes()) + "; write a condition like n1.term>=2");
+                    + hint(name, session.nodes()) + "; use a condition like n1.term>=2");
         }
         return ofField(node, checkedField(node, subject.substring(node.length() + 1), session), condition);
     }
@@ -83,10 +83,10 @@ public final class StopParser {
     /** Checks the syntax of a message kind, which need not have occurred yet. */
     private static String kind(String text, DebugSession session) {
         if (!text.equals(EventShape.kind(text))) {
-            throw new DebuggerException("cannot stop at '" + text + "'; write a kind (VoteReply), a condition"
+            throw new DebuggerException("cannot stop at '" + text + "'; specify a kind (VoteReply), a condition"
                     + " (n1.term>=2) or an event (crash n2)");
         } else if (session.nodes().contains(text) && !session.timeline().kinds().contains(text)) {
-            throw new DebuggerException("'" + text + "' is a node; write one of its fields (" + text + ".FIELD), or an"
+            throw new DebuggerException("'" + text + "' is a node; use one of its fields (" + text + ".FIELD), or an"
                     + " event (crash " + text + ")");
         }
         return text;
@@ -105,7 +105,7 @@ public final class StopParser {
                 && !EventParser.verbs().contains(stop.text()) && !isTime(stop.text());
         return !isKind || timeline.kinds().contains(stop.text())
                 ? ""
-                : "there is no message, timer or task of the kind '" + stop.text() + "' yet"
+                : "there is no message, timer or task of kind '" + stop.text() + "' yet"
                         + hint(stop.text(), timeline.kinds());
     }
 

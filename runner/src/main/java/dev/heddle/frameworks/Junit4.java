@@ -52,7 +52,7 @@ final class Junit4 implements TestFramework {
         try {
             return (named == null ? JUnit4.class : named.value()).getConstructor(Class.class).newInstance(type);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot create the runner of " + type.getName(), e);
+            throw new IllegalStateException("cannot create the runner for " + type.getName(), e);
         }
     }
 

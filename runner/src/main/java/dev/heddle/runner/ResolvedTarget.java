@@ -100,8 +100,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         List<String> nodes = target.nodes();
         if (nodes.size() != asked && nodes.equals(nodesOf(header.withNodes(asked + 1)))) {
             throw new UsageException(setting + " " + asked + ": " + header.target() + " always has "
-                    + Quantity.of(nodes.size(), "node") + " (" + String.join(", ", nodes) + "); leave " + setting
-                    + " out");
+                    + Quantity.of(nodes.size(), "node") + " (" + String.join(", ", nodes) + "); remove " + setting);
         }
     }
 

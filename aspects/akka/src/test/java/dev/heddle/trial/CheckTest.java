@@ -163,7 +163,7 @@ class CheckTest {
     @Tag("long")
     void refusesAScenarioInWhichNothingIsChecked() {
         assertEquals("the search checked nothing: the scenario has no properties (add one with always, never or"
-                + " eventually); no actor received a message after its start; clients issued no commands;"
+                + " eventually); no actor received a message after startup; clients issued no commands;"
                 + " send commands with clientsSend, and let the executions deliver them",
                 refusal(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));
         String withoutCommands = refusal(() -> Scenario.of(node("tap", n -> new Tap()))

@@ -364,7 +364,7 @@ class HeddleTestTest {
             List<String> messages = EngineTestKit.engine("heddle-scenarios").selectors(selectClass(test.getValue()))
                     .execute().containerEvents().failed().stream().map(event -> said(event).message()).toList();
             assertEquals(List.of("time must be a duration, was '" + test.getKey()
-                    + "'; write a positive number and a unit: 500ms, 30s, 5m or 1h"), messages);
+                    + "'; use a positive number and a unit: 500ms, 30s, 5m or 1h"), messages);
         }
     }
 

@@ -8,18 +8,18 @@ import java.util.Set;
 /** Heuristics that guess the cause of a difference between two recorded lines. */
 final class Suspects {
     static final String ORDER =
-            "iteration over a HashMap or HashSet whose keys outlive an execution, because the scenario's method"
+            "iteration over a HashMap or HashSet whose keys outlive an execution, because the scenario method"
                     + " holds them (use a LinkedHashMap, or give the keys a hashCode)";
     static final String CLOCK =
-            "a clock that is not under control, such as one that Kerberos reads"
+            "a clock that Heddle does not control, such as one that Kerberos reads"
                     + " (use System.nanoTime(), currentTimeMillis() or java.time)";
     static final String RANDOM =
-            "a seeded random generator that outlives an execution, because the scenario's method holds it"
+            "a seeded random generator that outlives an execution, because the scenario method holds it"
                     + " (create it in an actor or in the main method)";
     static final String HASH =
             "an identity hash of an object that outlives an execution (give its class a hashCode and a toString)";
     static final String STATIC =
-            "state that outlives an execution: an object that the scenario's method has created, or a real file"
+            "state that outlives an execution: an object that the scenario method created, or a real file"
                     + " (create it in an actor or in the main method)";
 
     private Suspects() {}

@@ -68,7 +68,7 @@ public record Caveats(Set<Remark> remarks) {
             lines.add("and " + Quantity.of(races().size() - MAX_NAMED, "more such race") + ", which --json lists");
         }
         if (!races().isEmpty()) {
-            lines.add("to fail for races in the application's own fields, add failOnRaces=all to "
+            lines.add("to fail on races in the application's own fields, add failOnRaces=all to "
                     + ProjectSettings.RESOURCE);
         }
         notCovered(MAX_NAMED).forEach(line -> lines.add("not covered: " + line));

@@ -166,7 +166,7 @@ public final class PendingEvents {
         timers.assertConsistent();
         for (Pending pending : ready) {
             assert pending.turn != null && pending.isQueued() : "a ready step has nothing to run";
-            assert pending.receiver().node().up() : "a ready step has survived the crash of its node";
+            assert pending.receiver().node().up() : "a ready step survived the crash of its node";
         }
     }
 

@@ -67,7 +67,7 @@ public final class Timers {
         assert byDueTime.isEmpty() || byDueTime.size() == size() : "a timer's due time changed while it was armed";
         for (int i = 0; i < size(); i++) {
             assert armed.get(i).index == i : "a timer has lost its place";
-            assert armed.get(i).owner().node().up() : "a timer has survived the crash of its node";
+            assert armed.get(i).owner().node().up() : "a timer survived the crash of its node";
         }
     }
 

@@ -10,7 +10,7 @@ public final class ProcessEnded extends VirtualMachineError {
     private static final long serialVersionUID = 1;
 
     public ProcessEnded() {
-        super("the node crashed at this point of its handler");
+        super("the node crashed at this point in its handler");
     }
 
     @Override

@@ -52,7 +52,7 @@ final class FaultDuringDelivery implements Effect {
         Handover handover = (Handover) HANDOVERS.parse(line);
         if (!nodeOf(handover).equals(form.name(node))) {
             throw new IllegalArgumentException("the fault is in '" + node + "', but the delivery is to '"
-                    + nodeOf(handover) + "'; both must name the same node");
+                    + nodeOf(handover) + "'; both must refer to the same node");
         }
         return handover;
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** Parses durations such as {@code 500ms}, {@code 30s}, {@code 5m} and {@code 1h}. */
 public final class Durations {
     /** A description of the format, for error messages. */
-    public static final String FORM = "write a positive number and a unit: 500ms, 30s, 5m or 1h";
+    public static final String FORM = "use a positive number and a unit: 500ms, 30s, 5m or 1h";
 
     private static final Pattern PATTERN = Pattern.compile("([0-9]{1,9})(ms|s|m|h)");
 

@@ -33,7 +33,7 @@ public final class FileErrors {
         } else if (e instanceof AccessDeniedException) {
             return "permission denied: " + there;
         } else if (e instanceof NoSuchFileException) {
-            return there.equals(directory) ? "cannot create a file in " + there : "there is no directory " + directory;
+            return there.equals(directory) ? "cannot create a file in " + there : "no such directory: " + directory;
         }
         return words(e);
     }

@@ -60,7 +60,7 @@ public final class Watchdog {
                     + " for something that cannot happen while it runs; if it only needs more time, start the JVM"
                     + " with -D" + PROPERTY + "=60s");
             Limit opening = new Limit(MANY_STEPS * Math.max(handler.nanos(), DEFAULT_LIMIT_NANOS),
-                    "the target has been starting", "make the scenario's method and its constructors return: they"
+                    "the target has been starting", "make the scenario method and its constructors return: they"
                             + " loop, or wait for something that never happens");
             return new Progress(steps, step -> step == OPENING ? opening : handler, false);
         }

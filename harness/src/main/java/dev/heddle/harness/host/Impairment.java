@@ -72,7 +72,7 @@ public enum Impairment {
     public static List<Impairment> ofTests(List<String> ids) {
         List<Impairment> known = Stream.of(values()).filter(Impairment::canHitTests).toList();
         return ids.stream().map(id -> known.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow(
-                () -> new IllegalArgumentException("network has '" + id + "' (known events: "
+                () -> new IllegalArgumentException("unknown network event '" + id + "' (known events: "
                         + String.join(", ", known.stream().map(Impairment::id).toList()) + ")")))
                 .toList();
     }

@@ -42,6 +42,6 @@ public interface Invariant {
      * It is empty if many applications never meet it, so that a warning would be noise.
      */
     default String needs() {
-        return "a node that shows its state, or a client's command";
+        return "a node that exposes its state, or a client command";
     }
 }

@@ -69,7 +69,7 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
     private static List<String> names(Properties values, String key) {
         List<String> names = words(values, key);
         names.forEach(name -> require(name.matches("[\\w$]+(\\.[\\w$]+)*"),
-                key + " has '" + name + "'; name a package or a class, such as com.example.shop"));
+                key + " has '" + name + "'; specify a package or a class, such as com.example.shop"));
         return names;
     }
 

@@ -19,8 +19,8 @@ public final class DeliveryPolicies {
     public static final List<Kind> ALL = List.of(
             new Kind("random", "any message that can be delivered and any timer, all equally likely",
                     rng -> (world, count) -> rng.nextInt(count)),
-            new Kind("pct", "channels by priority; at random points the current one becomes the last", Pct::new),
-            new Kind("pos", "a random priority for each message, drawn anew if it races with a delivered one",
+            new Kind("pct", "channels by priority; at random points the current one is demoted to last", Pct::new),
+            new Kind("pos", "a random priority for each message, redrawn if it races with a delivered one",
                     Pos::new),
             new Kind("surw", "channels by their number of messages: all interleavings equally likely",
                     Surw::new));

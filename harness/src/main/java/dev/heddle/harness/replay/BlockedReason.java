@@ -76,7 +76,7 @@ public final class BlockedReason {
         } else if (!channel.deliverable()) {
             return "the link from " + envelope.from() + " to " + envelope.to() + " is cut";
         } else if (Match.EXACT.message(envelope, world) == null) {
-            return "it waits behind: " + channel.get(0).toEvent().line();
+            return "it is queued behind: " + channel.get(0).toEvent().line();
         }
         return "it does not cross the network";
     }

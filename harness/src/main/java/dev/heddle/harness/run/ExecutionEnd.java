@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /** The reason why an execution ended. */
 public enum ExecutionEnd {
-    TIME_LIMIT("reached the limit of simulated time"),
-    DELIVERY_LIMIT("reached the limit of deliveries"),
+    TIME_LIMIT("reached the simulated time limit"),
+    DELIVERY_LIMIT("reached the delivery limit"),
     RECOVERY_PHASE("completed a recovery phase"),
     IDLE("had nothing left to do"),
     STUCK("ended while a handler waited without a timeout"),

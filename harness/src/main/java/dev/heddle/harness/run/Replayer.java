@@ -31,7 +31,7 @@ public final class Replayer implements AutoCloseable {
 
         UnknownNodeException(int event, String name, List<String> known) {
             super("event " + event + ": unknown node '" + name + "' (known nodes: " + String.join(", ", known)
-                    + "); the header's 'nodes' sets their number");
+                    + "); the 'nodes' header sets the node count");
             this.event = event;
             hint = Similarity.hint(name, known);
         }

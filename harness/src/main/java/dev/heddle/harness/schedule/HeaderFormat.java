@@ -69,7 +69,7 @@ final class HeaderFormat {
         }
         String key = line.substring(0, colon);
         if (!REQUIRED.contains(key) && !OPTIONAL.contains(key)) {
-            throw new ScheduleException(file, number, "unknown header '" + key + "'; known are "
+            throw new ScheduleException(file, number, "unknown header '" + key + "'; known headers: "
                     + String.join(", ", REQUIRED) + ", " + String.join(", ", OPTIONAL));
         }
         // trim, not strip: control characters and spaces at the ends are escaped, other white space is not.

@@ -133,7 +133,7 @@ public final class ScheduleFormat {
         }
         if (before != null && event.atNanos() < before.atNanos()) {
             throw new IllegalArgumentException("this event is earlier than the one above, at "
-                    + Form.seconds(before.atNanos()) + "; put the events in the order of their times");
+                    + Form.seconds(before.atNanos()) + "; sort the events by time");
         }
     }
 

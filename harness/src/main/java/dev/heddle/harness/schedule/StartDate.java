@@ -16,7 +16,7 @@ public record StartDate(Instant instant) {
     /** @throws IllegalArgumentException unless the time lies between the years 1970 and 2200 */
     public StartDate {
         if (instant.isBefore(Instant.EPOCH) || instant.isAfter(LATEST)) {
-            throw new IllegalArgumentException("the clock must begin between the years 1970 and 2200, was " + instant);
+            throw new IllegalArgumentException("the clock must start between the years 1970 and 2200, was " + instant);
         }
     }
 
@@ -32,7 +32,7 @@ public record StartDate(Instant instant) {
                     : LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC));
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException(
-                    "invalid date '" + text + "'; write it like 2028-02-29 or 2028-02-29T23:59:30Z", e);
+                    "invalid date '" + text + "'; use a format like 2028-02-29 or 2028-02-29T23:59:30Z", e);
         }
     }
 

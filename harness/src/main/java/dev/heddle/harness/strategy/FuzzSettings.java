@@ -31,7 +31,7 @@ public record FuzzSettings(
         weights.forEach((move, weight) -> {
             if (!(weight >= 0 && weight <= MAX_WEIGHT)) {
                 throw new IllegalArgumentException(
-                        "the weight of '" + move + "' must lie between 0 and " + MAX_WEIGHT + ", was " + weight);
+                        "the weight of '" + move + "' must be between 0 and " + MAX_WEIGHT + ", was " + weight);
             }
         });
     }

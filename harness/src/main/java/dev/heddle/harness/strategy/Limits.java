@@ -25,7 +25,7 @@ public record Limits(long deliveries, long nanos, int rounds) {
 
     public Limits {
         if (deliveries < 1 || nanos < 1 || rounds < 1) {
-            throw new IllegalArgumentException("the limits of an execution must be positive");
+            throw new IllegalArgumentException("execution limits must be positive");
         }
     }
 

@@ -157,7 +157,7 @@ public final class ScheduleReplay implements Strategy {
             int location = events.stream().map(At::plain).toList().indexOf(missed) + 1;
             if (location <= exact) {
                 divergence = new Divergence(location, events.get(location - 1).line(), missed.owner()
-                        + " did not get to that line; if the source has changed, correct the line number", List.of());
+                        + " did not reach that line; if the source has changed, correct the line number", List.of());
             }
         }
         return divergence == null ? execution : new Outcome.Diverged(divergence);

@@ -35,7 +35,7 @@ public final class CommandSecrets {
         try {
             return command.contains(Secrets.MASKED) ? store().restore(command) : command;
         } catch (IllegalArgumentException unknown) {
-            throw HookError.wrong("the scenario", "has other secrets than the schedule: " + unknown.getMessage());
+            throw HookError.wrong("the scenario", "uses different secrets from the schedule: " + unknown.getMessage());
         }
     }
 

@@ -14,7 +14,7 @@ public record ServerFaults(double share, boolean losePower) {
     public ServerFaults {
         if (!(share >= 0 && share <= 1)) {
             throw new IllegalArgumentException(
-                    "the servers' fraction of faults must lie between 0 and 1, was " + share);
+                    "the fraction of server faults must be between 0 and 1, was " + share);
         }
     }
 

@@ -33,7 +33,7 @@ class FileErrorsTest {
 
     @Test
     void namesAMissingDirectory() {
-        assertEquals("there is no directory " + directory.resolve("none"), to(directory.resolve("none/x")));
+        assertEquals("no such directory: " + directory.resolve("none"), to(directory.resolve("none/x")));
     }
 
     @Test

@@ -34,12 +34,12 @@ class BlockedReasonTest {
         "recover n1                 | n1 is up",
         "deliver n1 -> n3 a #1      | n3 was never booted",
         "deliver n2 -> n1 a #1      | n2 has sent nothing to n1 so far",
-        "deliver n1 -> n2 b #1      | it waits behind: deliver n1 -> n2 a #1",
+        "deliver n1 -> n2 b #1      | it is queued behind: deliver n1 -> n2 a #1",
         "deliver n1 -> n2 a #2      | n1 has sent only 1 of these to n2 so far",
         "deliver n1 -> n2 c #1      | n1 has sent no such message to n2 so far",
         "deliver n1 -> n2 gone #1   | it was already delivered or lost",
         "drop n1/a -> n1 x #1       | it does not cross the network",
-        "throw n2 during deliver n1 -> n2 b #1 | it waits behind: deliver n1 -> n2 a #1",
+        "throw n2 during deliver n1 -> n2 b #1 | it is queued behind: deliver n1 -> n2 a #1",
         "fire n1 t #1               | n1 has no such timer pending",
         "run n3 t#1                 | n3 was never booted"})
     void explainsWhyAnEventIsBlocked(String line, String expected) {

@@ -88,7 +88,7 @@ class ScheduleErrorsTest {
 
     @Test
     void anUnknownHeader() {
-        refused(HEAD + "colour: red\n\n", "6: unknown header 'colour'; known are target, nodes,");
+        refused(HEAD + "colour: red\n\n", "6: unknown header 'colour'; known headers: target, nodes,");
     }
 
     @Test

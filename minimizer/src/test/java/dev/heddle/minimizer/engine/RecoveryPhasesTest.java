@@ -167,6 +167,6 @@ class RecoveryPhasesTest {
         int all = recoveryPhases.getAndSet(0);
         UnreliableException last =
                 assertThrows(UnreliableException.class, () -> minimizer(time -> time < all).run(RESET));
-        assertTrue(last.getMessage().contains("once and not again"), last.getMessage());
+        assertTrue(last.getMessage().contains("violation only once"), last.getMessage());
     }
 }

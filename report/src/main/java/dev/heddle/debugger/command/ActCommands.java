@@ -37,10 +37,10 @@ final class ActCommands {
         return List.of(
                 new DebuggerCommand(List.of("go"), "go [N] [SEED]",
                         "let the fuzzer choose the next N steps (" + EXPLORED + ")",
-                        List.of("Prints the seed that repeats these choices. Stops at a breakpoint or violation."),
+                        List.of("Prints the seed that reproduces these choices. Stops at a breakpoint or violation."),
                         this::go),
                 new DebuggerCommand(List.of("fair", "f"), "fair", "stop all faults and run to the end",
-                        List.of("Like 'settle', with the recovery time of the target."), this::fair),
+                        List.of("Like 'settle', with the target's recovery time."), this::fair),
                 new DebuggerCommand(List.of("skip"), "skip [N]", "remove the next event of the schedule, or the next N",
                         List.of(), this::skip),
                 new DebuggerCommand(List.of("forget"), "forget", "remove all later events of the schedule",
@@ -93,7 +93,7 @@ final class ActCommands {
         String[] words = arguments.split(" +");
         int steps = Arguments.count(words[0], EXPLORED);
         if (words.length > 2 || words.length == 2 && !words[1].matches("-?[0-9]{1,18}")) {
-            throw new DebuggerException("write go [N] [SEED], not '" + arguments + "'");
+            throw new DebuggerException("expected go [N] [SEED], not '" + arguments + "'");
         }
         long seed = words.length == 2 ? Long.parseLong(words[1]) : session.header().seed() + ++explorations;
         int from = session.position();
@@ -133,7 +133,7 @@ final class ActCommands {
         String name = Arguments.some(arguments, "save FILE");
         Path file = path(name);
         if (Files.isDirectory(file)) {
-            throw new DebuggerException("'" + name + "' is a directory; name a file like "
+            throw new DebuggerException("'" + name + "' is a directory; specify a file like "
                     + file.resolve("saved.schedule"));
         } else if (Files.exists(file)) {
             throw new DebuggerException("'" + name + "' exists; choose another name");

@@ -24,7 +24,7 @@ final class Arguments {
     /** Parses a step number, which may be 0. */
     static int step(String text) {
         if (!number(text)) {
-            throw new DebuggerException("invalid step '" + text + "'; write its number, or 0 for the beginning");
+            throw new DebuggerException("invalid step '" + text + "'; use a step number, or 0 for the beginning");
         }
         return Integer.parseInt(text);
     }
@@ -32,14 +32,14 @@ final class Arguments {
     /** Throws an exception unless the text is empty. */
     static void none(String text) {
         if (!text.isEmpty()) {
-            throw new DebuggerException("unexpected argument '" + text + "': this command takes none");
+            throw new DebuggerException("unexpected argument '" + text + "': this command takes no arguments");
         }
     }
 
     /** Throws an exception if the text is empty. */
     static String some(String text, String form) {
         if (text.isEmpty()) {
-            throw new DebuggerException("missing argument; write " + form);
+            throw new DebuggerException("missing argument; usage: " + form);
         }
         return text;
     }

@@ -112,7 +112,7 @@ public final class Interpreter {
         if (name.isEmpty()) {
             commands.forEach(command -> view.text(row(command)));
             view.text("");
-            view.text("Type any schedule line to insert that event at the current step. Name pending messages,"
+            view.text("Type any schedule line to insert that event at the current step. Refer to pending messages,"
                     + " timers and tasks by their numbers in 'pending', or by words that identify them:");
             Faults.VOCABULARY.verbs().forEach(verb -> view.text("  " + verb.form().example()));
             view.text("Abbreviations: '3' delivers number 3; 'boot' boots all nodes; 'command n1 TEXT' comes from c1;"

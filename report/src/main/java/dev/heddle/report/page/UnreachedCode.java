@@ -27,7 +27,7 @@ public record UnreachedCode(String title, List<SourceFile> files) implements Sec
         String rest = shown == items.size() ? "" : "<details><summary>" + (items.size() - shown) + " more</summary>"
                 + String.join("", items.subList(shown, items.size())) + "</details>";
         return String.join("", items.subList(0, shown)) + rest
-                + "<p class=\"quiet\">All source files are at the end of this page: \u2713 ran, ~ ran in part, \u2717"
+                + "<p class=\"quiet\">All source files are at the end of this page: \u2713 ran, ~ partly ran, \u2717"
                 + " never ran. As in JaCoCo, a line whose call always throws counts as not run.</p>";
     }
 

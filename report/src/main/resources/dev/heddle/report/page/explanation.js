@@ -120,7 +120,7 @@ class ExplanationView {
     const lines = this.execution.sources.get(file) ?? [];
     $("code").replaceChildren(html("h3", null, place === "" ? title : `${title}: ${place}`));
     if (lines[number - 1] === undefined) {
-      html("p", "quiet", place === "" ? "No line of the application's code is known for this step."
+      html("p", "quiet", place === "" ? "No application source line is known for this step."
         : `The source of ${place} was not found.`, $("code"));
       return;
     }

@@ -118,7 +118,7 @@ class CommandsTest {
             s x              | invalid number of steps 'x'
             step 0           | invalid number of steps 'x'
             goto 9           | there is no step 9; the last one is 8
-            goto             | missing argument; write goto N
+            goto             | missing argument; usage: goto N
             deliver 9        | there is no pending item 9
             deliver Vote     | no pending item matches 'Vote'
             fire tick        | matches 3 pending items; use a number: 2 n1 tick #2, 3 n2 tick #1, 4 n3 tick #1
@@ -129,20 +129,20 @@ class CommandsTest {
             recover n1       | 'recover n1' is not possible here: n1 is up
             deliver n2 -> n1 Count{1} #1 | is not possible here: n2 has sent nothing to n1 so far
             until Cuont      | no step from here to the end matches 'Cuont'; still after step 4; there is \
-            no message, timer or task of the kind 'Cuont' yet; did you mean Count? (known: tick, Count, note)
+            no message, timer or task of kind 'Cuont' yet; did you mean Count? (known: tick, Count, note)
             until n1.cuont=1 | n1 has no field 'cuont'; did you mean count?
             until n7.count=1 | unknown node 'n7' in 'n7.count' (known: n1, n2, n3)
-            until foo bar    | cannot stop at 'foo bar'; write a kind
+            until foo bar    | cannot stop at 'foo bar'; specify a kind
             until crash n7   | there is no node 'n7' (known: n1, n2, n3)
-            break n1         | 'n1' is a node; write one of its fields (n1.FIELD), or an event (crash n1)
+            break n1         | 'n1' is a node; use one of its fields (n1.FIELD), or an event (crash n1)
             back Cuont       | no step before this one matches 'Cuont'; still after step 4; there is no message
             save /dev/null/x | cannot write '/dev/null/x' ('/dev/null' is not a directory); choose another name
-            save             | missing argument; write save FILE
+            save             | missing argument; usage: save FILE
             delete 3         | there is no breakpoint 3
-            go 5 random      | write go [N] [SEED], not '5 random'
+            go 5 random      | expected go [N] [SEED], not '5 random'
             foo              | unknown command 'foo'; 'help' lists them
             state n0         | there is no node 'n0'
-            list some        | write list or list all
+            list some        | expected list or list all
             quit now         | unexpected argument 'now'
             """)
     void errorsSuggestAFix(String line, String refusal) {
@@ -198,14 +198,14 @@ class CommandsTest {
     void breakpointOnAnUnseenNameIsKeptWithAWarning() {
         assertEquals("""
                 break 1: Cuont
-                there is no message, timer or task of the kind 'Cuont' yet; did you mean Count?\
+                there is no message, timer or task of kind 'Cuont' yet; did you mean Count?\
                  (known: tick, Count, note)\
                 """, debugger.say("break Cuont"));
         assertEquals("break 2: Count", debugger.say("break Count"));
         TestDebugger nothing = new TestDebugger(Counters.upTo(100), "");
         assertEquals("""
                 break 1: Count
-                there is no message, timer or task of the kind 'Count' yet
+                there is no message, timer or task of kind 'Count' yet
                 break 2: n1.count=1
                 n1 has no fields yet\
                 """, nothing.say("break Count", "break n1.count=1"));
@@ -276,10 +276,10 @@ class CommandsTest {
         assertEquals("drop n1 -> n2 Count{1} #1", lines.get(lines.size() - 1));
         assertTrue(lines.contains("origin: edited"), lines::toString);
         assertTrue(debugger.refused("save " + file).contains("exists; choose another name"));
-        assertEquals("cannot write '" + directory.resolve("no/where") + "' (there is no directory "
+        assertEquals("cannot write '" + directory.resolve("no/where") + "' (no such directory: "
                 + directory.resolve("no")
                 + "); choose another name", debugger.refused("save " + directory.resolve("no/where")));
-        assertEquals("'" + directory + "' is a directory; name a file like " + directory.resolve("saved.schedule"),
+        assertEquals("'" + directory + "' is a directory; specify a file like " + directory.resolve("saved.schedule"),
                 debugger.refused("save " + directory));
     }
 

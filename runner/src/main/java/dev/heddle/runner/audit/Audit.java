@@ -34,7 +34,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
     private static final List<Other> OTHERS = List.of(
             new Other("a JVM with random hash codes, in Turkish, at UTC+14",
                     List.of("-XX:hashCode=0"), Region.of("tr-TR", "Pacific/Kiritimati")),
-            new Other("a JVM with equal hash codes, compiled lightly, in Arabic, at UTC-12",
+            new Other("a JVM with equal hash codes, C1 compiler only, in Arabic, at UTC-12",
                     List.of("-XX:hashCode=2", "-XX:TieredStopAtLevel=1"), Region.of("ar-EG", "Etc/GMT+12")),
             new Other("a JVM with addresses as hash codes",
                     List.of("-XX:hashCode=1"), Region.of("en-US", "UTC")));
@@ -102,7 +102,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         }
         Optional<String> unrepeatable = difference == null ? plan.unrepeatable(target) : Optional.empty();
         return unrepeatable.isPresent()
-                ? new Verdict(ExitCode.DIVERGED, "not the same in a replay of its schedule: " + unrepeatable.get(),
+                ? new Verdict(ExitCode.DIVERGED, "differs in a replay of its schedule: " + unrepeatable.get(),
                         recorded.steps(), compared, null)
                 : verdict(recorded.steps(), compared, difference);
     }
@@ -111,7 +111,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         if (difference == null) {
             return new Verdict(ExitCode.OK, null, steps, compared, null);
         }
-        String message = "not the same in " + compared.get(compared.size() - 1) + ": "
+        String message = "differs in " + compared.get(compared.size() - 1) + ": "
                 + (difference.execution().isEmpty() ? "" : difference.execution() + ", ")
                 + "line " + difference.line() + " of the recording";
         return new Verdict(ExitCode.DIVERGED, message, steps, compared, difference);

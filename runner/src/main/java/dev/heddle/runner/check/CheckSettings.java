@@ -44,7 +44,7 @@ public final class CheckSettings implements Fuzzer {
     public void assign(String assignment) {
         String[] parts = assignment.split("=", 2);
         if (parts.length == 1 || parts[1].isBlank()) {
-            throw new UsageException("the setting '" + assignment + "' has no value; write NAME=VALUE");
+            throw new UsageException("the setting '" + assignment + "' has no value; use NAME=VALUE");
         }
         own = own.withText(named(parts[0]), parts[0], parts[1]);
     }
@@ -122,7 +122,7 @@ public final class CheckSettings implements Fuzzer {
 
     private static void orphan(Path schedule, String target) {
         throw new UsageException(schedule + " is never replayed, because there is no scenario " + target
-                + "; correct its target, or delete it; if it is another module's, give each module its own"
+                + "; correct its target, or delete it; if it belongs to another module, give each module its own"
                 + " regression directory");
     }
 

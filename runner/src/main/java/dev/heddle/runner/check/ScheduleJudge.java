@@ -51,7 +51,7 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
                 .with(lenient.otherServers());
         return result.status() != TestStatus.PASSED ? result : new CaseResult(TestStatus.SKIPPED,
                 "shows no violation, but no longer replays exactly: " + where,
-                List.of(expected, "  This is normal after the bug was fixed. If messages have changed, record the"
+                List.of(expected, "  This is normal once the bug is fixed. If messages have changed, record the"
                         + " schedule again by fuzzing with the bug, or remove the file."))
                 .with(lenient.otherServers());
     }

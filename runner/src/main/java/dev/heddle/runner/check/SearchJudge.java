@@ -29,8 +29,8 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
     private static final List<String> NOT_DETERMINISTIC = List.of(
             "The schedule does not reproduce this violation with freshly loaded classes: the actors are not"
                     + " deterministic.",
-            "The usual reason is state that outlives an execution: an object that the scenario's method has created,"
-                    + " or a file. 'heddle audit' finds the reason.");
+            "The usual cause is state that outlives an execution: an object that the scenario method created,"
+                    + " or a file. Run 'heddle audit' to find it.");
 
     /**
      * Evaluates a search.

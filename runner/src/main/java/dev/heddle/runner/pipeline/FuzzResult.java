@@ -134,7 +134,7 @@ public record FuzzResult(
         List<String> off = new ArrayList<>(Faults.ids(Faults.all(options().header().network())));
         off.removeAll(on);
         return "exercised: " + Quantity.of(tally.commands(), "command") + " with "
-                + Quantity.of(tally.replies(), "answer") + "; " + (acted.isEmpty() ? "no faults"
+                + Quantity.of(tally.replies(), "reply", "replies") + "; " + (acted.isEmpty() ? "no faults"
                         : String.join(", ", acted) + " in " + Quantity.of(tally.statistics().withFaults(), "execution"))
                 + (acted.equals(on) ? "" : "; enabled, but had no effect: " + String.join(", ", idleFaults()))
                 + (off.isEmpty() ? "" : "; not exercised: " + String.join(", ", off));

@@ -77,7 +77,7 @@ public record ScenarioSummary(FuzzResult result) {
         List<String> faults = Faults.ids(result.options().settings().faults());
         sections.add(faults.isEmpty()
                 ? new Section.Notes("Faults", List.of("No faults were enabled."))
-                : new Section.Table("Faults", List.of("fault", "executions in which it acted"),
+                : new Section.Table("Faults", List.of("fault", "executions affected"),
                         counts(Remark.Topic.FAULT, faults)));
         if (!sources.isEmpty() && tally.executions() > 0) {
             sections.add(new Section.Notes("Search length", List.of(result.search().code().growing()
@@ -117,6 +117,6 @@ public record ScenarioSummary(FuzzResult result) {
     }
 
     private static String describe(String name, Schedule schedule, Verification verification) {
-        return name + ": " + schedule.length() + (verification.failed() ? ", does not repeat" : "");
+        return name + ": " + schedule.length() + (verification.failed() ? ", does not reproduce" : "");
     }
 }

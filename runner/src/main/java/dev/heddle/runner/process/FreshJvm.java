@@ -141,7 +141,7 @@ public class FreshJvm {
     private static int exit(Process process) throws IOException {
         try {
             if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
-                throw new IOException("the other JVM did not end within " + LIMIT_MINUTES + " minutes");
+                throw new IOException("the other JVM did not finish within " + LIMIT_MINUTES + " minutes");
             }
             return process.exitValue();
         } catch (InterruptedException e) {

@@ -83,7 +83,7 @@ public final class Interrupts {
                         && frame.getClassName().equals(Runtime.class.getName())))
                 .findFirst()
                 .map(stack -> {
-                    Throwable caller = new Throwable("the call of System.exit");
+                    Throwable caller = new Throwable("the call to System.exit");
                     caller.setStackTrace(stack);
                     return caller;
                 });

@@ -38,7 +38,7 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
     private static final String INDENT = "    ";
     private static final String FAILURE = "  fails with ";
     private static final String HEADING = """
-            # Tests and scenarios with the failures that do not fail the build. Any other failure still does.
+            # Tests and scenarios whose listed failures do not fail the build. Any other failure still does.
             # In a source location, +N counts from the method's first line.
             # Heddle reports a test as fixed once its listed schedule and further ones pass.
             """;

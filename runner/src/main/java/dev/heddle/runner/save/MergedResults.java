@@ -21,8 +21,8 @@ public record MergedResults(List<ShardResult> results) {
         List<ShardResult> results = files.stream().map(ShardResult::read).toList();
         for (int i = 1; i < files.size(); i++) {
             if ((results.get(i).search() == null) != (results.get(0).search() == null)) {
-                throw new UsageException("there are results of both 'fuzz' and 'test' (" + files.get(0) + " and "
-                        + files.get(i) + "); merge each kind by itself");
+                throw new UsageException("there are results from both 'fuzz' and 'test' (" + files.get(0) + " and "
+                        + files.get(i) + "); merge each kind separately");
             }
         }
         return new MergedResults(results);
@@ -53,7 +53,7 @@ public record MergedResults(List<ShardResult> results) {
     /** Returns these results, or throws a {@link UsageException} if a shard is missing. */
     public MergedResults requireAllShards() {
         missing(result -> true).ifPresent(clause -> {
-            throw new UsageException(clause + "; run those shards with the same tests, and name their directories too");
+            throw new UsageException(clause + "; run those shards with the same tests, and pass their directories too");
         });
         return this;
     }

@@ -56,17 +56,17 @@ public final class RunFiles {
      */
     public static Path requireWritable(String out) {
         if (out.isEmpty()) {
-            throw new UsageException("--out is empty; name a directory with --out DIR");
+            throw new UsageException("--out is empty; specify a directory with --out DIR");
         }
         try {
             Path path = Path.of(out);
             Files.delete(Files.createTempFile(existing(path.toAbsolutePath()), ".heddle-", ".tmp"));
             return path;
         } catch (InvalidPathException e) {
-            throw new UsageException("--out '" + out + "' is not a path; name a directory with --out DIR", e);
+            throw new UsageException("--out '" + out + "' is not a path; specify a directory with --out DIR", e);
         } catch (IOException e) {
             throw new UsageException("cannot write to '" + out + "' (" + FileErrors.in(Path.of(out), e)
-                    + "); name another directory with --out DIR", e);
+                    + "); specify another directory with --out DIR", e);
         }
     }
 
@@ -80,7 +80,7 @@ public final class RunFiles {
             EarlierResults.delete(directory, names);
         } catch (IOException e) {
             throw new UsageException("cannot delete the results of an earlier run in " + directory + ": "
-                    + FileErrors.words(e) + "; delete them yourself", e);
+                    + FileErrors.words(e) + "; delete them manually", e);
         }
     }
 
@@ -95,7 +95,8 @@ public final class RunFiles {
                     .forEach(earlier -> deleteEarlier(earlier, name::equals));
         } catch (IOException e) {
             throw new UsageException(
-                    "cannot list " + out + ": " + FileErrors.words(e) + "; name another directory with --out DIR", e);
+                    "cannot list " + out + ": " + FileErrors.words(e) + "; specify another directory with --out DIR",
+                    e);
         }
     }
 
@@ -156,7 +157,7 @@ public final class RunFiles {
         try {
             return WholeFile.write(directory().resolve(name), content.apply(directory));
         } catch (IOException | UnsupportedOperationException e) {
-            String problem = "cannot write " + name + " below " + out + ": " + FileErrors.words(e);
+            String problem = "cannot write " + name + " under " + out + ": " + FileErrors.words(e);
             boolean moved = moveToTemporaryDirectory();
             notes.accept(problem + (moved ? "; trying " + out : ""));
             return moved ? write(name, content) : null;
@@ -185,7 +186,7 @@ public final class RunFiles {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            notes.accept("cannot delete " + file + ", which is obsolete; delete it yourself: " + FileErrors.words(e));
+            notes.accept("cannot delete " + file + ", which is obsolete; delete it manually: " + FileErrors.words(e));
         }
     }
 

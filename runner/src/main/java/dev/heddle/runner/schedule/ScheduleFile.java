@@ -33,7 +33,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
             if (!Files.exists(path)) {
                 throw new UsageException("there is no file '" + name + "'");
             } else if (!Files.isRegularFile(path)) {
-                throw new UsageException("'" + name + "' is not a file; name a schedule, such as "
+                throw new UsageException("'" + name + "' is not a file; specify a schedule, such as "
                         + path.resolve("found.schedule"));
             }
             Schedule schedule = ScheduleFormat.read(path, Faults.VOCABULARY);
@@ -74,7 +74,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
             return read(name).schedule();
         } else if (!ownTargets && !name.contains(".")) {
             throw new UsageException(Nearest.unknown("target or schedule", name, targets)
-                    + "; a schedule is a file, a target of your own is a class name with --classpath JARS");
+                    + "; a schedule is a file, and a custom target is a class name with --classpath JARS");
         }
         return null;
     }

@@ -37,7 +37,7 @@ public final class MergedSearch implements Distribution {
                         e.getMessage() + ", and give 'merge' the same --classpath, --config and --accept", e);
             }
             if (!seen.add(result.shard()) || result.shard().of() != shards.results().get(0).shard().of()) {
-                throw new UsageException("shard " + result.shard() + " overlaps another; give the results of one run");
+                throw new UsageException("shard " + result.shard() + " overlaps another; pass results from one run");
             }
         }
     }

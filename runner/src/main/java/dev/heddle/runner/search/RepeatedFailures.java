@@ -27,7 +27,8 @@ public final class RepeatedFailures implements ExecutionQueue {
         if (passed != null) {
             String what = "execution " + passed + " failed in another process, but passes here";
             throw new UncontrolledException(new UncontrolledBehavior(
-                    what, "make the application repeatable: 'heddle audit' shows what differs", new Throwable(what)));
+                    what, "make the application deterministic: 'heddle audit' shows what differs",
+                    new Throwable(what)));
         }
         Long next = executions.poll();
         if (next == null) {

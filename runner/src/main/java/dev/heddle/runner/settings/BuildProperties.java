@@ -50,7 +50,7 @@ public final class BuildProperties {
         for (Setting<?> setting : Settings.about(Setting.Topic.JVM)) {
             if (values.has(setting) && System.getProperty(setting.property()) == null) {
                 throw new UsageException(values.spelling(setting) + " has no effect here, because it applies to the"
-                        + " whole JVM; start the JVM of the tests with -D" + setting.property() + "="
+                        + " whole JVM; start the test JVM with -D" + setting.property() + "="
                         + values.text(setting));
             }
         }

@@ -43,7 +43,8 @@ public final class Choices {
      */
     public static Limits limits(long deliveries, long nanos, Target target, Timing timing) {
         if (nanos != Long.MAX_VALUE && !timing.simulated()) {
-            throw new UsageException("a limit of simulated time needs simulated time; limit the deliveries instead");
+            throw new UsageException(
+                    "a simulated time limit requires the timing 'simulated'; limit the deliveries instead");
         }
         Limits preferred = target.preferences().limits();
         if (deliveries != 0) {

@@ -92,7 +92,7 @@ public record SearchSettings(SettingValues values) {
             if (parts[0].isEmpty() || given.chars().anyMatch(Character::isWhitespace)) {
                 throw new UsageException(name + " '" + masked + "' must be K or K=V, without spaces");
             } else if (options.put(parts[0], parts.length == 1 ? "" : parts[1]) != null) {
-                throw new UsageException(name + " '" + parts[0] + "' is given twice; leave one out");
+                throw new UsageException(name + " '" + parts[0] + "' is specified twice; remove one");
             }
         }
         return options;
@@ -103,7 +103,7 @@ public record SearchSettings(SettingValues values) {
         Timing.Model model = values.find(Settings.TIMING).orElse(Timing.Model.SIMULATED);
         if (values.has(Settings.LATENCY) && model != Timing.Model.SIMULATED) {
             throw new UsageException("the latency '" + values.text(Settings.LATENCY)
-                    + "' has no effect with the timing '" + model.id() + "'; leave one out");
+                    + "' has no effect with the timing '" + model.id() + "'; remove one");
         }
         boolean given = values.has(Settings.TIMING) || values.has(Settings.LATENCY);
         return (given ? new Timing(model, values.get(Settings.LATENCY)) : preferred)
@@ -150,7 +150,7 @@ public record SearchSettings(SettingValues values) {
                 values.find(Settings.MAX_DELIVERIES).orElse(0L), values.limit(Settings.SIMULATED_TIME), target, timing);
         if (values.find(Settings.ROUNDS).orElse(1) > 1 && !timing.simulated()) {
             throw new UsageException(values.spelling(Settings.ROUNDS)
-                    + " needs simulated time; leave it out, or use the timing 'simulated'");
+                    + " needs simulated time; remove it, or use the timing 'simulated'");
         }
         return values.find(Settings.ROUNDS).map(limits::withRounds).orElse(limits);
     }
@@ -164,7 +164,7 @@ public record SearchSettings(SettingValues values) {
             }
             if (header.timing().simulated() && Strategies.isOrder(move)) {
                 throw new UsageException(noEffect(move) + " in simulated time, where everything happens when it is"
-                        + " due; leave it out, or use the timing 'asynchronous'");
+                        + " due; remove it, or use the timing 'asynchronous'");
             }
             weights.put(move, weight);
         });
@@ -180,11 +180,11 @@ public record SearchSettings(SettingValues values) {
         }
         String problem = noEffect(move) + ": the fault '" + fault.get().id() + "' ";
         if (!fault.get().existsOn(network)) {
-            throw new UsageException(problem + "does not exist on a " + network.id() + " network; leave it out");
+            throw new UsageException(problem + "does not exist on a " + network.id() + " network; remove it");
         }
         Set<FaultKind> wanted = new LinkedHashSet<>(faults);
         wanted.add(fault.get());
-        throw new UsageException(problem + "is off; enable it with " + Settings.FAULTS.option() + " "
+        throw new UsageException(problem + "is disabled; enable it with " + Settings.FAULTS.option() + " "
                 + String.join(",", Faults.ids(wanted)));
     }
 

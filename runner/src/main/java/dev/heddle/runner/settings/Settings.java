@@ -68,7 +68,7 @@ public final class Settings {
 
     public static final Setting<StartDate> BEGINS_AT = add("beginsAt", new Role(BOTH, TARGET),
             of("DATE", StartDate::parse),
-            "The time at which the clock begins, such as 2028-02-29 or 2028-02-29T23:59:30Z. Default: the"
+            "The clock's start time, such as 2028-02-29 or 2028-02-29T23:59:30Z. Default: the"
                     + " scenario's, or else 2026-01-01.");
 
     public static final Setting<List<String>> FAULTS = add("faults", new Role(SCENARIOS, EXECUTION),
@@ -86,15 +86,15 @@ public final class Settings {
 
     public static final Setting<Long> MAX_DELIVERIES = add("maxDeliveries", new Role(SCENARIOS, EXECUTION),
             number(1),
-            "The maximum number of deliveries in an execution. Replaces both limits of the scenario.");
+            "The maximum number of deliveries in an execution. Overrides both of the scenario's limits.");
 
     public static final Setting<Long> SIMULATED_TIME = add("simulatedTime", new Role(SCENARIOS, EXECUTION),
             DURATION,
-            "The simulated time of an execution before its recovery phase. Replaces both limits of the scenario.");
+            "The simulated time of an execution before its recovery phase. Overrides both of the scenario's limits.");
 
     public static final Setting<Integer> ROUNDS = add("rounds", new Role(SCENARIOS, EXECUTION),
             number(1, Integer.MAX_VALUE),
-            "The rounds of commands, faults and recovery in an execution. Default: the scenario's.");
+            "The number of rounds of commands, faults and recovery in an execution. Default: the scenario's.");
 
     public static final Setting<String> STRATEGY = add("strategy", new Role(SCENARIOS, EXECUTION),
             of("NAME", text -> text).withDefault("random"),
@@ -110,8 +110,8 @@ public final class Settings {
 
     public static final Setting<Long> SEED = add("seed", new Role(BOTH, SEARCH),
             number(Long.MIN_VALUE),
-            "The seed of all random choices. In a build, 'fresh' draws a new seed. Default: 1, but fresh"
-                    + " for the commands fuzz and audit.");
+            "The seed for all random choices. In a build, 'fresh' draws a new seed. Default: 1, but fresh"
+                    + " for the fuzz and audit commands.");
 
     public static final Setting<Long> EXECUTIONS = add("executions", new Role(BOTH, SEARCH),
             number(1),
@@ -120,7 +120,7 @@ public final class Settings {
 
     public static final Setting<Long> TIME = add("time", new Role(BOTH, SEARCH),
             DURATION,
-            "The time limit, such as 30s or 5m. Default: no limit, but 60s for the command fuzz if no"
+            "The time limit, such as 30s or 5m. Default: no limit, but 60s for the fuzz command if no"
                     + " number of executions is given.");
 
     public static final Setting<Boolean> KEEP_GOING = add("keepGoing", new Role(SCENARIOS, SEARCH),
@@ -142,7 +142,7 @@ public final class Settings {
 
     public static final Setting<Path> REGRESSIONS = add("regressions", new Role(BOTH, PROCESS),
             DIRECTORY.withDefault("src/test/heddle"),
-            "The directory of the schedules that you keep, which builds and existing tests replay first.");
+            "The directory for regression schedules, which builds and existing tests replay first.");
 
     public static final Setting<Boolean> KEEP = add("keep", new Role(SCENARIOS, PROCESS),
             FLAG,
@@ -165,16 +165,16 @@ public final class Settings {
     public static final Setting<Boolean> ACCEPT_UNSUPPORTED = add(
             "acceptUnsupported", new Role(EXISTING_TESTS, PROCESS),
             FLAG,
-            "Let the run pass although Heddle cannot run some tests.");
+            "Let the run pass even if Heddle cannot run some tests.");
 
     public static final Setting<Long> HANG_AFTER = add("hangAfter", new Role(BOTH, JVM),
             DURATION,
-            "The CPU time after which a handler counts as hanging. Default: 10s, and ten times that in the"
-                    + " replay of a violation.");
+            "The CPU time after which a handler counts as hanging. Default: 10s, and ten times that when"
+                    + " replaying a violation.");
 
     public static final Setting<List<String>> ALLOW_NATIVE = add("allowNative", new Role(BOTH, JVM),
             names("LIST", LIST),
-            "Parts of the names of native libraries that only compute and may be loaded, such as snappy,lz4.");
+            "Name fragments of purely computational native libraries that may be loaded, such as snappy,lz4.");
 
     private Settings() {}
 

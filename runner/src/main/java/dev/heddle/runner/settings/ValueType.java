@@ -143,10 +143,10 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
             String[] parts = weight.split("=", 2);
             Nearest.checked("weight", parts[0], Strategies.moves());
             if (parts.length < 2 || !parts[1].matches("[0-9]{1,9}(\\.[0-9]{1,9})?")) {
-                throw new Malformed("'" + weight + "' must be of the form KIND=NUMBER, as " + parts[0]
-                        + "=0.5 (digits and a point)");
+                throw new Malformed("'" + weight + "' must be of the form KIND=NUMBER, as in " + parts[0]
+                        + "=0.5 (digits and a decimal point)");
             } else if (weights.put(parts[0], Double.parseDouble(parts[1])) != null) {
-                throw new Malformed("'" + parts[0] + "' is given twice; leave one out");
+                throw new Malformed("'" + parts[0] + "' is specified twice; remove one");
             }
         }
         return weights;

@@ -42,7 +42,7 @@ record BuildDirectory(Path path, int module) {
         save(shard, classNames.stream().collect(Collectors.toMap(name -> name,
                 name -> List.of(new TestVerdict(name, TestProgress.FIXTURE, TestVerdict.Kind.FAILED,
                         TestVerdict.Executions.NONE,
-                        "has no result, because its run has not ended", List.of(), null)))));
+                        "has no result, because its run did not finish", List.of(), null)))));
     }
 
     /**
@@ -68,7 +68,7 @@ record BuildDirectory(Path path, int module) {
                 return reports.summary() + "; all results: " + reports.writePage(verdict);
             }));
         } catch (UsageException e) {
-            TestLog.print("the summary is not written: " + e.getMessage());
+            TestLog.print("cannot write the summary: " + e.getMessage());
             // The next run starts from scratch. Until then, merge treats this shard as missing.
             path.resolve(shard.fileName()).toFile().delete();
             return Optional.empty();

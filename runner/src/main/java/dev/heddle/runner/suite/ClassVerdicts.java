@@ -136,8 +136,8 @@ final class ClassVerdicts {
                     List.of());
         }
         if (tally.executions == 0 && tally.passing != null && tally.passing.unreached() != null) {
-            return of(test, Kind.PASSED, tally, "", List.of("the schedule no longer fits: the code has not reached "
-                    + tally.passing.unreached().location() + " as it did; search again to confirm a fix"));
+            return of(test, Kind.PASSED, tally, "", List.of("the schedule no longer matches: the code did not reach "
+                    + tally.passing.unreached().location() + " as recorded; search again to confirm a fix"));
         }
         UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
         return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "",
@@ -159,7 +159,7 @@ final class ClassVerdicts {
         }
         repeatable = false;
         List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
-        details.add("fix: look for state that outlives an execution, such as a static field of Akka, Scala or Mockito");
+        details.add("fix: look for state that outlives an execution, such as a static field in Akka, Scala or Mockito");
         return of(test, files.options().accepts(tally) ? Kind.KNOWN : Kind.FLAKY, tally,
                 "failed once, but not when the same schedule was replayed", details);
     }
@@ -179,7 +179,7 @@ final class ClassVerdicts {
         Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
         if (!files.options().accepts(tally) && files.options().known().lists(name(test))) {
             details.add(files.options().known().file() + " lists this test, but not its failure with " + tally.signature
-                    + "; fix that failure, or write the list again");
+                    + "; fix that failure, or regenerate the list");
         }
         List<Remark> remarks = failing.progress().remarks();
         details.addAll(new Caveats(Set.copyOf(remarks)).ofFailure());

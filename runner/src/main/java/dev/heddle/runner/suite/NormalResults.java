@@ -54,12 +54,12 @@ final class NormalResults {
                         return notingWhy(verdict, "It could not be compared with a run without Heddle.", results);
                     } else if (plain.timedOut()) {
                         return noting(verdict,
-                                "It does not end within " + limit.toSeconds() + " s without Heddle either.");
+                                "It does not finish within " + limit.toSeconds() + " s without Heddle either.");
                     } else if (plain.status() == Status.FAILED) {
                         return noting(verdict, "It does not pass without Heddle either.");
                     } else if (!run.overLimit().containsKey(verdict.test())) {
                         return noting(verdict,
-                                "It passes without Heddle, so the difference is probably Heddle's own.");
+                                "It passes without Heddle, so the difference is probably caused by Heddle.");
                     }
                     return results.containsKey(NormalRun.BUSY) && isBusyAlone(verdict, run, limit)
                             ? noting(verdict, "It passes without Heddle, but a thread keeps computing there.")

@@ -138,7 +138,7 @@ final class NormalRun {
             boolean begun = Files.exists(file);
             Map<String, Result> results = begun ? results(read(file)) : Map.of();
             return !begun || results.isEmpty() && ended.exit() != 0
-                    ? withoutResults(begun, "the normal JVM ended with exit code " + ended.exit(),
+                    ? withoutResults(begun, "the normal JVM exited with code " + ended.exit(),
                             begun ? ended.err() : ended.text())
                     : results;
         } catch (IOException e) {
@@ -267,7 +267,7 @@ final class NormalRun {
             }
         }
         if (tests.isAlive()) {
-            timeout = failureIn(tests, "the test did not end within " + limit.toSeconds() + " s");
+            timeout = failureIn(tests, "the test did not finish within " + limit.toSeconds() + " s");
             giveUp(timeout, progress);
         }
     }

@@ -24,6 +24,6 @@ final class Orphans {
 
     static Remark remark(String test) {
         return new Remark(Remark.Topic.SOUGHT,
-                "a saved schedule of the missing test " + test + " (correct its target, or delete it)");
+                "a saved schedule for the missing test " + test + " (correct its target, or delete it)");
     }
 }

@@ -57,7 +57,7 @@ public record SuiteOptions(
         Schedule schedule = ScheduleFile.read(file).schedule();
         if (!TestSource.names(schedule.header().target())) {
             throw new UsageException(file + " is a schedule of the scenario " + schedule.header().target()
-                    + ", not of a test; run it with the command replay");
+                    + ", not of a test; run it with the replay command");
         }
         return schedule;
     }

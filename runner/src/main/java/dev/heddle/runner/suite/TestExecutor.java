@@ -229,7 +229,7 @@ final class TestExecutor implements AutoCloseable {
     private List<Watchdog.Progress> measures(Opened own, long seed) {
         double patience = hurried ? HURRIED : TestProgram.patience(seed);
         Watchdog.Limit ofStep =
-                Watchdog.Limit.ofStep("the test has been computing without a pause", MORE_TIME).times(patience);
+                Watchdog.Limit.ofStep("the test has been computing continuously", MORE_TIME).times(patience);
         Watchdog.Limit ofTest = Watchdog.Limit.ofManySteps("the test has kept a core busy", MORE_TIME).times(patience);
         return List.of(new Watchdog.Progress(own.coordinator::heartbeat, step -> ofStep, false),
                 new Watchdog.Progress(() -> own.program.progress().count() + 1, test -> ofTest, true));

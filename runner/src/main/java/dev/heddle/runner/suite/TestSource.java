@@ -26,7 +26,7 @@ public final class TestSource implements TargetSource {
         subject = Interleaving.subject(Header.of(target, 1, 0));
         this.classPath = classPath;
         if (subject.tests().isEmpty()) {
-            throw new UsageException("the target '" + target + "' names no test; write test:CLASS#TEST");
+            throw new UsageException("the target '" + target + "' does not specify a test; use test:CLASS#TEST");
         }
         factory = forWorker();
     }
@@ -49,7 +49,7 @@ public final class TestSource implements TargetSource {
         return new TargetFactory() {
             @Override
             public List<Option> options() {
-                return List.of(new Option(Interleaving.WITH, "class", "run the other tests of the class too"));
+                return List.of(new Option(Interleaving.WITH, "class", "run the other tests in the class too"));
             }
 
             @Override

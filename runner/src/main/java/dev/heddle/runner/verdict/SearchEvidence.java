@@ -30,7 +30,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     public record Completeness(boolean shard, Optional<String> lost) {}
 
     private static final String AT_LIMIT =
-            "look for a livelock, which keeps the system from coming to rest, or raise withBound for linearizability";
+            "look for a livelock, which keeps the system from becoming idle, or raise withBound for linearizability";
 
     private static final String NOTHING = "the search checked nothing: ";
 
@@ -75,8 +75,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> notReady() {
         long count = statistics().count(ExecutionEnd.NOT_STARTED) + statistics().count(ExecutionEnd.NOT_READY);
-        return when(isAtLeastHalf(count), inSome(count, "the condition of readyWhen never became true")
-                + "; correct it, or fix the application's start");
+        return when(isAtLeastHalf(count), inSome(count, "the readyWhen condition never became true")
+                + "; correct it, or fix the application's startup");
     }
 
     private Optional<String> unmetRequirement() {
@@ -93,16 +93,17 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> onlyErrors() {
         return when(tally.replies() > 0 && statistics().texts(Topic.SERVED).isEmpty(),
-                "the application served no client: all of " + Quantity.of(tally.replies(), "answer") + " were errors or"
-                        + " redirects, such as an HTTP status 404 or 302; send a request that succeeds, or add"
+                "the application served no clients: all " + Quantity.of(tally.replies(), "reply", "replies")
+                        + " were errors or redirects, such as HTTP 404 or 302; send a request that succeeds, or add"
                         + " Property.staysAvailable for an explanation");
     }
 
     private Optional<String> ignoredCommands() {
         return when(tally.commands() > 0 && tally.replies() == 0 && statistics().texts(Topic.HANDLED).isEmpty()
                 && statistics().count(ExecutionEnd.FIND) == 0,
-                "the application handled none of " + Quantity.of(tally.commands(), "command") + "; check that their"
-                        + " receiver runs and takes them, or add Property.repliesToEachCommand for an explanation");
+                "the application handled none of the " + Quantity.of(tally.commands(), "command") + "; check that their"
+                        + " receiver is running and accepts them, or add Property.repliesToEachCommand"
+                        + " for an explanation");
     }
 
     private Optional<String> nothingToCheck() {
@@ -182,12 +183,12 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
             clauses.add("the scenario has no properties (add one with always, never or eventually)");
         }
         if (isIdle()) {
-            clauses.add("no actor received a message after its start");
+            clauses.add("no actor received a message after startup");
         }
         if (tally.commands() == 0 && !target.needsNoCommands()) {
             clauses.add("clients issued no commands");
         } else if (tally.commands() > 0 && tally.replies() == 0) {
-            clauses.add("replies, because none of " + Quantity.of(tally.commands(), "command") + " received one");
+            clauses.add("replies, because none of the " + Quantity.of(tally.commands(), "command") + " received one");
         }
         selected.stream().filter(invariant -> wasNeverTried(invariant) && !invariant.needs().isEmpty())
                 .map(this::neverChecked).sorted().forEach(clauses::add);
@@ -199,7 +200,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         if (invariant.isSituation()) {
             return "the situation " + invariant.id() + " never occurred";
         }
-        return soughtInVain(invariant).map(clause -> clause + " (if there must be none, test the list with isEmpty())")
+        return soughtInVain(invariant)
+                .map(clause -> clause + " (to assert that there are none, test the list with isEmpty())")
                 .orElse(invariant.id() + " was never checked, because it needs " + invariant.needs());
     }
 

@@ -139,7 +139,7 @@ public record TestVerdict(
     /** Returns the verdict for tests that belong to no class, such as Cucumber tests, given an example test name. */
     public static TestVerdict withoutClass(String example) {
         return new TestVerdict("(no class)", example, Kind.UNSUPPORTED, Executions.NONE,
-                "and other tests that belong to no class cannot be run", List.of(), null);
+                "and other tests without a class cannot be run", List.of(), null);
     }
 
     /** Returns this verdict, adjusted for whether the user accepts unsupported tests. */

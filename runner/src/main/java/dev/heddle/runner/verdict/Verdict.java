@@ -50,7 +50,7 @@ public record Verdict(int exit, String reason) {
             return new Verdict(ExitCode.VIOLATION, "");
         } else if (unsupported > 0) {
             return new Verdict(ExitCode.UNSUPPORTED, Quantity.of(unsupported, "test is", "tests are")
-                    + " unsupported, and so not checked; " + howToAccept(setting));
+                    + " unsupported and therefore not checked; " + howToAccept(setting));
         }
         return checked || shard ? PASS : new Verdict(ExitCode.USAGE, "no test was checked: there are none,"
                 + " or all were skipped or unsupported; select or enable a test that Heddle can run");

@@ -39,7 +39,7 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
             case ExitCode.INTERRUPTED -> Verification.NONE;
             case ExitCode.DIVERGED, ExitCode.NOT_REPRODUCED -> new Verification(Status.DIVERGED, said);
             case ExitCode.UNSUPPORTED -> new Verification(Status.UNSUPPORTED, said);
-            default -> unknown("it ended with exit code " + result.exit() + (said.isEmpty() ? "" : ": " + said));
+            default -> unknown("it exited with code " + result.exit() + (said.isEmpty() ? "" : ": " + said));
         };
     }
 

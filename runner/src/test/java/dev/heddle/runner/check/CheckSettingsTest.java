@@ -50,6 +50,6 @@ class CheckSettingsTest {
         assertTrue(refusal(() -> check.set("ronds", 2)).startsWith("unknown setting 'ronds'; did you mean rounds?"));
         assertTrue(refusal(() -> check.set("acceptUnsupported", true)).startsWith("unknown setting"));
         assertEquals("rounds takes one value, but got [1, 2]", refusal(() -> check.set("rounds", 1, 2)));
-        assertEquals("the setting 'rounds' has no value; write NAME=VALUE", refusal(() -> check.assign("rounds")));
+        assertEquals("the setting 'rounds' has no value; use NAME=VALUE", refusal(() -> check.assign("rounds")));
     }
 }

@@ -85,7 +85,7 @@ class BuildPropertiesTest {
         assertEquals("heddle.keep must be true or false, was 'yes'", refusal(() -> ofProperty("heddle.keep", "yes")));
         assertEquals("heddle.network: unknown network 'upd'; did you mean udp? (known: fifo, udp)",
                 refusal(() -> ofProperty("heddle.network", "upd")));
-        assertEquals("heddle.time must be a duration, was 'soon'; write a positive number and a unit: 500ms, 30s, 5m"
+        assertEquals("heddle.time must be a duration, was 'soon'; use a positive number and a unit: 500ms, 30s, 5m"
                 + " or 1h", refusal(() -> ofProperty("heddle.time", "soon")));
     }
 
@@ -111,8 +111,8 @@ class BuildPropertiesTest {
 
     @Test
     void aSettingOfTheJvmMustBeASystemProperty() {
-        assertEquals("heddle.hangAfter has no effect here, because it applies to the whole JVM; start the JVM of the"
-                + " tests with -Dheddle.hangAfter=60s",
+        assertEquals("heddle.hangAfter has no effect here, because it applies to the whole JVM; start the test JVM"
+                + " with -Dheddle.hangAfter=60s",
                 refusal(() -> BuildProperties.ofThisJvm(Map.of("heddle.hangAfter", "60s")::get)));
     }
 

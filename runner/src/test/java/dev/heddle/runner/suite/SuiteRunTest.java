@@ -86,7 +86,7 @@ class SuiteRunTest {
         Map<String, TestVerdict> verdicts = test("Awkward", 3, RunControl.NONE);
         assertOutcome(Kind.FAILED, verdicts.get("alwaysFails"));
         assertSays("It does not pass without Heddle either.", verdicts.get("alwaysFails"));
-        assertSays("the difference is probably Heddle's own", verdicts.get("failsInSimulatedTime"));
+        assertSays("the difference is probably caused by Heddle", verdicts.get("failsInSimulatedTime"));
         assertSays("the test hangs", verdicts.get("hangs"));
         assertSays("the test hangs", verdicts.get("hangsAndIgnoresInterrupts"));
         assertOutcome(Kind.SKIPPED, verdicts.get("isSkipped"));
@@ -108,7 +108,7 @@ class SuiteRunTest {
     void aLivelockFailsAndItsThreadEnds() {
         Map<String, TestVerdict> verdicts = test("Endless", 2, RunControl.NONE);
         assertOutcome(Kind.FAILED, verdicts.get("computesForever"));
-        assertSays("livelock: the test has been computing without a pause", verdicts.get("computesForever"));
+        assertSays("livelock: the test has been computing continuously", verdicts.get("computesForever"));
         assertSays("Endless.java:", verdicts.get("computesForever"));
         assertOutcome(Kind.FAILED, verdicts.get("napsForever"));
         assertSays("livelock: the test has kept a core busy", verdicts.get("napsForever"));

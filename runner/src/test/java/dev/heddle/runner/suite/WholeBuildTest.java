@@ -202,7 +202,7 @@ class WholeBuildTest {
         TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestProgram.NODE, "Mixed.java:999", 1))), "joins");
 
         assertEquals(Kind.PASSED, stale.outcome());
-        assertEquals(List.of("the schedule no longer fits: the code has not reached Mixed.java:999 as it did; search"
+        assertEquals(List.of("the schedule no longer matches: the code did not reach Mixed.java:999 as recorded; search"
                 + " again to confirm a fix"), stale.details());
         assertEquals(List.of(), replay(fixed, "joins").details());
     }
@@ -275,7 +275,7 @@ class WholeBuildTest {
                     Interleaving.fixed(gone, null).schedule(gone.tests().get(0))), 1);
         }
 
-        assertEquals(2, notes.stream().filter(note -> note.contains("a saved schedule of the missing test")).count(),
+        assertEquals(2, notes.stream().filter(note -> note.contains("a saved schedule for the missing test")).count(),
                 notes::toString);
     }
 
@@ -356,7 +356,7 @@ class WholeBuildTest {
         Path second = new ShardResult(0, new Shard(2, 2), List.of()).write(directory);
 
         assertEquals(List.of(flaky), merged(List.of(first, first, second)));
-        assertEquals("the results of 2/2 are missing or incomplete; run those shards with the same tests, and name"
+        assertEquals("the results of 2/2 are missing or incomplete; run those shards with the same tests, and pass"
                 + " their directories too",
                 assertThrows(UsageException.class, () -> merged(List.of(first))).getMessage());
     }

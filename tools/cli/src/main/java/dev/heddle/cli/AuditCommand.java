@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "audit",
         description = "Repeat executions with new actor systems and in other JVMs (other hash codes, iteration orders,"
-                + " locales, time zones, compilers), and name the first difference. Runs "
+                + " locales, time zones, compilers), and report the first difference. Runs "
                 + AuditCommand.DEFAULT_EXECUTIONS + " executions by default.")
 final class AuditCommand extends Subcommand {
     static final int DEFAULT_EXECUTIONS = 20;

@@ -30,7 +30,7 @@ final class CommandTree implements Runnable {
         "  heddle test --classpath 'target/test-classes:target/classes:lib/*'",
         "      Run your existing tests in many schedules, and explain the flaky ones.",
         "  heddle init",
-        "      Write a first scenario for the application in this directory.",
+        "      Generate a starter scenario for the application in this directory.",
         ""};
     /** The subcommands by name, in the order that the help lists them. */
     private static final Map<String, Supplier<Object>> COMMANDS = new LinkedHashMap<>();

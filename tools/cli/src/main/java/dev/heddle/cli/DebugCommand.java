@@ -120,7 +120,7 @@ final class DebugCommand extends Subcommand {
         try {
             return Environment.hasTerminal() ? new TerminalConsole(session::interrupt) : null;
         } catch (IOException | IllegalStateException e) {
-            output().remark("the terminal cannot be used (" + e.getMessage() + "); line editing is off");
+            output().remark("the terminal cannot be used (" + e.getMessage() + "); line editing is disabled");
             return null;
         }
     }

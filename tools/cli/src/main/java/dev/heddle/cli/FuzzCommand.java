@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 final class FuzzCommand extends Subcommand {
     private static final String SUMMARY = "summary.json";
 
-    @Parameters(paramLabel = "TARGET", description = "A bundled target, or with --classpath a scenario's class name.")
+    @Parameters(paramLabel = "TARGET", description = "A bundled target, or a scenario class name (with --classpath).")
     private String target;
 
     @Mixin
@@ -43,7 +43,7 @@ final class FuzzCommand extends Subcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "The directory for the run's files (default: runs).")
     private String out = "runs";
 
-    @Option(names = "--as-test", hidden = true, description = "Judge the search as a test case.")
+    @Option(names = "--as-test", hidden = true, description = "Report the search as a test case.")
     private boolean asTest;
 
     FuzzCommand() {

@@ -15,7 +15,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code heddle init}: writes a first scenario, and prints the commands that run it. */
-@Command(name = "init", description = "Write a first scenario for the main method of the project in this directory.")
+@Command(name = "init",
+        description = "Generate a starter scenario for the main method of the project in this directory.")
 final class InitCommand extends Subcommand {
     @Parameters(paramLabel = "MAIN", arity = "0..1", description = "The main class, if the project has several.")
     private String main;
@@ -31,7 +32,7 @@ final class InitCommand extends Subcommand {
         scenario.files().forEach(this::writeIfAbsent);
         output().detail("build the application, compile the scenario, and search for a minute:");
         scenario.commands().forEach(command -> output().line("  " + command));
-        output().detail("this checks the start of the application, its own work, and its restart after a crash");
+        output().detail("this checks the application's startup, background work, and restart after a crash");
         output().detail("to check requests too, follow the comments in the scenario, and repeat the last two commands");
         output().result(JsonParts.result("initialized", ExitCode.OK, null)
                 .put("files", scenario.files().keySet().stream().map(Path::toString).toList())

@@ -97,7 +97,7 @@ public final class Main {
         try {
             for (String argument : all) {
                 if (argument.indexOf(UNDECODABLE) >= 0) {
-                    throw new UsageException("the locale does not have all characters of '" + argument
+                    throw new UsageException("the locale cannot encode all characters in '" + argument
                             + "'; set the environment variable LC_ALL to C.UTF-8");
                 }
             }

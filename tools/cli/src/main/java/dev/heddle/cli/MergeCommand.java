@@ -35,14 +35,14 @@ final class MergeCommand extends Subcommand {
     @Mixin
     private ClassPathOption classPath;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "The file that 'fuzz' was given with --config.")
+    @Option(names = "--config", paramLabel = "FILE", description = "The file that was passed to 'fuzz' with --config.")
     private Path config;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The directory for the result's files (default: runs).")
+    @Option(names = "--out", paramLabel = "DIR", description = "The directory for the result files (default: runs).")
     private String out = "runs";
 
     @Option(names = "--partial", hidden = true,
-            description = "Judge the modules of one shard, without the other shards.")
+            description = "Evaluate the modules of one shard, without the other shards.")
     private boolean partial;
 
     MergeCommand() {
@@ -55,8 +55,8 @@ final class MergeCommand extends Subcommand {
         List<Path> files =
                 directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct().toList();
         if (files.isEmpty()) {
-            throw new UsageException("there is no result of 'fuzz --shard' or 'test' in " + directories.get(0)
-                    + "; give the directories that were passed to --out, or target/heddle/test of each module");
+            throw new UsageException("there are no results from 'fuzz --shard' or 'test' in " + directories.get(0)
+                    + "; specify the directories that were passed to --out, or target/heddle/test of each module");
         }
         MergedResults merged = MergedResults.read(files);
         ShardResult.Search search = merged.results().get(0).search();

@@ -34,7 +34,7 @@ final class Output {
         line.getCommandSpec()
                 .addOption(flag("--json", "Print one JSON object, and nothing else, to standard output."))
                 .addOption(flag("--quiet", "Print only the seed, the outcome and the command that replays it."))
-                .addOption(flag("--debug", "Log everything, with stack traces of errors."));
+                .addOption(flag("--debug", "Log everything, including stack traces."));
         return line;
     }
 

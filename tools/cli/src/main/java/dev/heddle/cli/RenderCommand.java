@@ -68,7 +68,7 @@ abstract sealed class RenderCommand extends Subcommand {
 
     private RecordedReplay replay(ScheduleFile source) {
         if (source.schedule().events().isEmpty()) {
-            throw new UsageException(file + ": the schedule has no events; name one that 'fuzz' has saved");
+            throw new UsageException(file + ": the schedule has no events; specify one saved by 'fuzz'");
         }
         String name = Path.of(file).getFileName().toString().replaceFirst("\\.schedule$", "");
         try (ResolvedTarget target = environment().open(source.schedule().header(), classPath)) {
@@ -80,7 +80,7 @@ abstract sealed class RenderCommand extends Subcommand {
     }
 
     /** {@code heddle report}. */
-    @Command(name = "report", description = "Write an HTML page about a saved schedule, by default beside it.")
+    @Command(name = "report", description = "Write an HTML page for a saved schedule, by default next to it.")
     static final class AsPage extends RenderCommand {
         @Override
         void render(RecordedExecution execution, String headline, Json result) {

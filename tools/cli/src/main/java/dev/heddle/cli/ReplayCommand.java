@@ -54,13 +54,13 @@ final class ReplayCommand extends Subcommand {
     private String trace;
 
     @Option(names = {"--no-explanation", "--no-story"},
-            description = "Do not explain a violation, which takes further replays.")
+            description = "Do not explain a violation, which needs extra replays.")
     private boolean noExplanation;
 
     @Option(names = "--verifying", hidden = true, description = "Report a replay that exceeds a limit as an error.")
     private boolean verifying;
 
-    @Option(names = "--as-test", hidden = true, description = "Judge each schedule as a test case.")
+    @Option(names = "--as-test", hidden = true, description = "Report each schedule as a test case.")
     private boolean asTest;
 
     ReplayCommand() {

@@ -36,19 +36,19 @@ import picocli.CommandLine.Parameters;
 final class TestCommand extends Subcommand {
     @Parameters(
             paramLabel = "CLASS[#METHOD]",
-            description = "The tests to run (default: all). The package may be left out, and * stands for any text.")
+            description = "The tests to run (default: all). The package may be omitted, and * matches any text.")
     private List<String> names = new ArrayList<>();
 
     @Mixin
     private ClassPathOption classPath;
 
-    @Option(names = "--exclude", paramLabel = "CLASS", description = "Leave these classes out; repeatable.")
+    @Option(names = "--exclude", paramLabel = "CLASS", description = "Exclude these classes; repeatable.")
     private List<String> excluded = new ArrayList<>();
 
     @Option(
             names = "--scan",
             paramLabel = "JAR",
-            description = "Look for tests only in this jar or directory of the classpath; repeatable.")
+            description = "Look for tests only in this jar or directory on the classpath; repeatable.")
     private List<Path> scanned = new ArrayList<>();
 
     @Option(names = "--out", paramLabel = "DIR",
@@ -58,10 +58,10 @@ final class TestCommand extends Subcommand {
     @Option(names = "--reports", paramLabel = "DIR", description = "The directory for JUnit XML (default: --out).")
     private Path reports;
 
-    @Option(names = "--selected", hidden = true, description = "A file with the tests that a build tool has selected.")
+    @Option(names = "--selected", hidden = true, description = "A file with the tests selected by a build tool.")
     private Path selected;
 
-    @Option(names = "--without-class", hidden = true, description = "A selected test that belongs to no class.")
+    @Option(names = "--without-class", hidden = true, description = "A selected test without a class.")
     private String withoutClass;
 
     private Caveats caveats;
@@ -83,7 +83,7 @@ final class TestCommand extends Subcommand {
         List<Path> paths = classPath.paths();
         if (paths.isEmpty()) {
             throw new UsageException(
-                    "missing --classpath; name the directories and jars of the tests and their libraries");
+                    "missing --classpath; specify the directories and jars for the tests and their libraries");
         }
         SuiteOptions options = options(paths);
         List<TestSelection> all = replays ? List.of(SuiteOptions.subject(options.kept().get(0)))
@@ -179,7 +179,7 @@ final class TestCommand extends Subcommand {
             try {
                 RunSummary.writeXml(verdicts, reports == null ? out : reports);
             } catch (IOException e) {
-                output().remark("cannot write the XML of " + className + ": " + FileErrors.words(e));
+                output().remark("cannot write the XML report for " + className + ": " + FileErrors.words(e));
             }
         }
     }

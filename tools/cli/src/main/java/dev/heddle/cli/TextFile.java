@@ -18,14 +18,14 @@ final class TextFile {
     /** Rejects an output path that is invalid, a directory, or the input schedule. */
     static void check(String option, String name, String schedule) {
         if (name.isEmpty()) {
-            throw new UsageException(option + " is empty; name a file with " + option + " FILE");
+            throw new UsageException(option + " is empty; specify a file with " + option + " FILE");
         }
         try {
             if (Files.isDirectory(Path.of(name))) {
-                throw new UsageException(option + ": '" + name + "' is a directory; name a file, such as "
+                throw new UsageException(option + ": '" + name + "' is a directory; specify a file, such as "
                         + Path.of(name).resolve("FILE"));
             } else if (Path.of(name).normalize().equals(Path.of(schedule).normalize())) {
-                throw new UsageException(option + " would replace the schedule '" + name + "'; name another file");
+                throw new UsageException(option + " would replace the schedule '" + name + "'; specify another file");
             }
         } catch (InvalidPathException e) {
             throw new UsageException(option + ": '" + name + "' is not a path", e);
@@ -43,7 +43,7 @@ final class TextFile {
             }
         } catch (IOException e) {
             throw new UsageException(option + ": '" + name + "' cannot be written (" + FileErrors.to(Path.of(name), e)
-                    + "); name another file", e);
+                    + "); specify another file", e);
         }
     }
 }

@@ -37,7 +37,7 @@ record Unmatched(String word, CommandLine command) {
         return program
                 ? "put " + name + " after the command: heddle " + others.get(0) + " " + name
                 : command.getCommandName() + " has no option " + name
-                        + " (known for " + String.join(", ", others) + ")";
+                        + " (available for " + String.join(", ", others) + ")";
     }
 
     private String hint(String name) {

@@ -51,7 +51,7 @@ class AuditCommandTest {
     void stateThatOutlivesASystemIsNoticed() {
         CliRun run = audit("toy", "--bug", ToyTargets.FLAKY, "--seed", "4");
         assertEquals(ExitCode.DIVERGED, run.exit());
-        assertTrue(run.out().contains("not the same in a new system for each execution"), run.out());
+        assertTrue(run.out().contains("differs in a new system for each execution"), run.out());
         assertTrue(run.out().contains("suspects:"), run.out());
     }
 

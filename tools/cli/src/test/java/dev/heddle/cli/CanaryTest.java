@@ -32,7 +32,7 @@ class CanaryTest {
 
     @ParameterizedTest
     @CsvSource({
-        "StartTime, a clock that is not under control",
+        "StartTime, a clock that Heddle does not control",
         "CapturedCounter, state that outlives an execution"
     })
     void theAuditFailsAndNamesTheSuspect(String canary, String suspect) {
@@ -154,7 +154,7 @@ class CanaryTest {
                 "--out", out.toString());
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         assertTrue(run.out().contains("no-uncaught-exception"), run.toString());
-        assertTrue(run.out().contains("repeats in a fresh JVM"), run.toString());
+        assertTrue(run.out().contains("reproduced in a fresh JVM"), run.toString());
     }
 
     @Test

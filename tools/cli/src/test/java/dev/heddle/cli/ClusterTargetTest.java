@@ -103,7 +103,7 @@ class ClusterTargetTest {
 
         Files.writeString(config, "akka.cluster.split-brain-resolver.stable-after = 1s");
         CliRun off = distribution("fuzz", "cluster", "--config", config.toString());
-        assertTrue(off.err().contains("the split-brain resolver is off"), off.err());
+        assertTrue(off.err().contains("the split-brain resolver is disabled"), off.err());
 
         Files.writeString(config, """
                 akka.cluster.downing-provider-class = "akka.cluster.sbr.SplitBrainResolverProvider"

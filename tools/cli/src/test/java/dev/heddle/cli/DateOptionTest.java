@@ -65,7 +65,7 @@ class DateOptionTest {
 
     @Test
     void aBadDateGetsOneLine() {
-        Map.of("2027-02-29", "invalid date '2027-02-29'; write it like", "1969-12-31", "between the years 1970 and")
+        Map.of("2027-02-29", "invalid date '2027-02-29'; use a format like", "1969-12-31", "between the years 1970 and")
                 .forEach((date, message) -> {
                     for (CliRun run : List.of(fuzz(" --begins-at " + date), test("LeapDay --begins-at " + date))) {
                         assertExit(ExitCode.USAGE, run);

@@ -70,7 +70,7 @@ class DistributionTest {
         assertTrue(found.out().endsWith(schedule + " --classpath " + CLASSES + "\n"), found.out());
         CliRun replay = distribution("replay", schedule.toString());
         assertEquals(ExitCode.USAGE, replay.exit());
-        assertTrue(replay.err().contains("is a class name: say where it is with --classpath"), replay.err());
+        assertTrue(replay.err().contains("is a class name: specify its location with --classpath"), replay.err());
     }
 
     @Test

@@ -33,7 +33,7 @@ class ExecutionLengthTest {
         CliRun run = fuzz("busy", "--executions 100 --no-minimize");
 
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.out().contains("reached the limit of simulated time; 1 ended with a violation"), run.out());
+        assertTrue(run.out().contains("reached the simulated time limit; 1 ended with a violation"), run.out());
     }
 
     private Map<?, ?> cluster(String... limits) {
@@ -77,8 +77,8 @@ class ExecutionLengthTest {
         CliRun run = fuzz("hopeless", "--executions 2");
 
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
-        assertEquals("heddle: the search checked nothing: the condition of readyWhen never became true; correct it, or"
-                + " fix the application's start\n", run.err());
+        assertEquals("heddle: the search checked nothing: the readyWhen condition never became true; correct it, or"
+                + " fix the application's startup\n", run.err());
     }
 
     @Test

@@ -38,7 +38,7 @@ class FuzzCommandTest {
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
         assertTrue(run.out().startsWith("seed 7: toy with greedy-45\n"), run.out());
         assertTrue(run.out().contains("fair-share violated by "), run.out());
-        assertTrue(run.out().contains("repeats in a fresh JVM"), run.out());
+        assertTrue(run.out().contains("reproduced in a fresh JVM"), run.out());
         assertTrue(run.out().contains("greeted from 1 to 2"), run.out());
         assertFalse(run.out().contains("fewer nodes"), run.out());
         assertTrue(run.out().contains("\nminimized to "), run.out());
@@ -259,7 +259,7 @@ class FuzzCommandTest {
         assertTrue(run.out().contains("\nnot checked: clients issued no commands"), run.out());
         Map<?, ?> json = fuzz("--executions", "20", "--json").json();
         String first = (String) ((List<?>) json.get("unchecked")).get(0);
-        assertTrue(first.matches("replies, because none of [0-9,]+ commands received one"), first);
+        assertTrue(first.matches("replies, because none of the [0-9,]+ commands received one"), first);
     }
 
     @Test

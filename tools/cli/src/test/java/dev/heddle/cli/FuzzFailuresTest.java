@@ -61,7 +61,7 @@ class FuzzFailuresTest {
     void freshJvmFailureIsNotBlamedOnTheTarget() {
         CliRun run = verifiedBy("no.such.Main");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.err().contains("could not be replayed in a fresh JVM: it ended with exit code 1: "), run.err());
+        assertTrue(run.err().contains("could not be replayed in a fresh JVM: it exited with code 1: "), run.err());
         assertNull(((Map<?, ?>) run.json().get("found")).get("verified"));
         assertTrue(Files.exists(out.resolve("toy-greedy-45-7/found.schedule")));
     }

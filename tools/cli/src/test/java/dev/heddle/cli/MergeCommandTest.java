@@ -97,7 +97,7 @@ class MergeCommandTest {
     @Test
     void invalidInputIsRejected() throws IOException {
         Path shards = Files.createDirectories(directory.resolve("shards"));
-        assertRefused("there is no result of 'fuzz --shard' or 'test' in " + shards);
+        assertRefused("there are no results from 'fuzz --shard' or 'test' in " + shards);
         Files.writeString(shards.resolve("result-1-of-2.json"), "part\tx");
         assertRefused("result-1-of-2.json is damaged, or was not written by Heddle");
         assertTrue(CliRun.toy("fuzz", "toy", "--seed", "1", "--shard", "3/2").err()
@@ -210,6 +210,6 @@ class MergeCommandTest {
 
         assertEquals(1, (long) ((Map<?, ?>) json.get("found")).get("execution") % 2);
         assertTrue(file("shards", "minimized.schedule").contains("violation: fair-share"));
-        assertRefused("there is no result of");
+        assertRefused("there are no results from");
     }
 }

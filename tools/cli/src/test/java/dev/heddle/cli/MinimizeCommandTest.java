@@ -70,7 +70,7 @@ class MinimizeCommandTest {
         assertTrue(minimized.contains("nodes: 2\n"), minimized);
         assertTrue(minimized.contains("violation: fair-share\n"), minimized);
         assertFalse(minimized.contains("n3"), minimized);
-        assertTrue(run.out().contains("1-minimal, repeats in a fresh JVM"), run.out());
+        assertTrue(run.out().contains("1-minimal, reproduced in a fresh JVM"), run.out());
         assertTrue(run.out().contains("2 of 4 nodes"), run.out());
         assertTrue(run.out().endsWith("replay " + out.resolve("toy-greedy-45-7/minimized.schedule") + "\n"), run.out());
         String trace = Files.readString(out.resolve("toy-greedy-45-7/minimized.trace"));
@@ -192,7 +192,7 @@ class MinimizeCommandTest {
         assertEquals(ExitCode.UNSUPPORTED, run.exit(), run.toString());
         Path unverified = out.resolve("toy-greedy-45-7/unrepeatable-minimized.schedule");
         assertTrue(run.out().contains(unverified + " n1 ran out of memory"), run.out());
-        assertTrue(run.out().contains("DOES NOT REPEAT: in a strict replay of the minimized schedule"), run.out());
+        assertTrue(run.out().contains("DOES NOT REPRODUCE: in a strict replay of the minimized schedule"), run.out());
         assertFalse(run.out().contains("did not show the violation"), run.out());
         assertTrue(Files.exists(unverified));
     }
@@ -214,7 +214,7 @@ class MinimizeCommandTest {
                 file.toString(), "--out", out.toString());
         Path unverified = out.resolve("toy-greedy-45-7/unrepeatable-minimized.schedule");
         assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
-        assertTrue(run.out().contains("DOES NOT REPEAT"), run.out());
+        assertTrue(run.out().contains("DOES NOT REPRODUCE"), run.out());
         assertTrue(run.out().contains(unverified + " went elsewhere"), run.out());
         assertTrue(Files.exists(unverified));
         assertFalse(Files.exists(unverified.resolveSibling("minimized.schedule")));

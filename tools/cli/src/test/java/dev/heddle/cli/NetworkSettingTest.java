@@ -36,6 +36,6 @@ class NetworkSettingTest {
 
     @Test
     void anUnknownEventIsAnError() throws IOException {
-        expect("network = split", ExitCode.USAGE, "network has 'split' (known events: split-write,");
+        expect("network = split", ExitCode.USAGE, "unknown network event 'split' (known events: split-write,");
     }
 }

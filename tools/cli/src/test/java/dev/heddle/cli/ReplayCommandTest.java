@@ -259,7 +259,7 @@ class ReplayCommandTest {
                 VIOLATING.replace("hello", "h".repeat(1 << 20)), ":14: the line is longer",
                 VIOLATING.replace("boot n3", "boot n7"), ":13: event 3: unknown node 'n7'",
                 VIOLATING.replace("bugs: greedy-45", "bugs: greedy-54"), "did you mean greedy-45?",
-                VIOLATING.replace("target: toy", "target: com.example.Mine"), "say where it is with --classpath");
+                VIOLATING.replace("target: toy", "target: com.example.Mine"), "specify its location with --classpath");
         for (int i = 0; i < cases.size(); i += 2) {
             bad.put(cases.get(i), cases.get(i + 1));
         }
@@ -280,7 +280,7 @@ class ReplayCommandTest {
             CliRun run = CliRun.toy(command, violating.toString(), "--classpath", "target/classes");
             assertEquals(ExitCode.USAGE, run.exit(), run.toString());
             assertTrue(run.err().endsWith("the target 'toy' is bundled, so --classpath has no effect: remove it,"
-                    + " or name a scenario class of your own\n"), run.err());
+                    + " or specify your own scenario class\n"), run.err());
         }
     }
 
@@ -288,7 +288,7 @@ class ReplayCommandTest {
     void aTraceThatCannotBeWrittenIsBadInput() {
         CliRun run = replay(violating, "--trace", directory.resolve("no/such/directory/x.trace"));
         assertEquals(ExitCode.USAGE, run.exit());
-        assertTrue(run.err().contains("x.trace' cannot be written (there is no directory "), run.err());
+        assertTrue(run.err().contains("x.trace' cannot be written (no such directory: "), run.err());
         assertFalse(run.err().contains("internal"), run.err());
     }
 }

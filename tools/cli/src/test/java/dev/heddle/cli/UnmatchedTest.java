@@ -31,8 +31,8 @@ class UnmatchedTest {
                    | --jbos       | unknown option '--jbos'; did you mean --jobs?
             fuzz   | extra        | unexpected argument 'extra'
             fuzz   | --sede=12345 | unknown option '--sede=12345'; did you mean --seed?
-            fuzz   | -o           | fuzz has no option -o (known for report)
-            report | --seed=1     | report has no option --seed (known for fuzz, audit)
+            fuzz   | -o           | fuzz has no option -o (available for report)
+            report | --seed=1     | report has no option --seed (available for fuzz, audit)
             report | --jbos       | unknown option '--jbos'
             report | -q           | unknown option '-q'
             """)

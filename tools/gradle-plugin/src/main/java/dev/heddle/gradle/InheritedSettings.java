@@ -85,8 +85,8 @@ record InheritedSettings(Test from, Test to) {
             own.getExcludeTags().addAll(junit4.getExcludeCategories());
         } else {
             to.doFirst(running -> {
-                throw new GradleException("heddleTest needs useJUnitPlatform() or useJUnit() in the task test;"
-                        + " for TestNG, use the command heddle test");
+                throw new GradleException("heddleTest needs useJUnitPlatform() or useJUnit() in the test task;"
+                        + " for TestNG, use the heddle test command");
             });
         }
         if (!own.getIncludeEngines().isEmpty()) {

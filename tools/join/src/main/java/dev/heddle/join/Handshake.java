@@ -56,7 +56,7 @@ final class Handshake implements MemberSocketInterceptor {
     Handshake(String secret, Consumer<String> notes) {
         if (secret == null || secret.length() < MIN_SECRET_LENGTH) {
             throw new UsageException("--join needs a shared secret of at least " + MIN_SECRET_LENGTH + " characters;"
-                    + " set " + Joining.SECRET + " to the same random text for all processes, such as the output of"
+                    + " set " + Joining.SECRET + " to the same random string for all processes, such as the output of"
                     + " 'openssl rand -hex 16'");
         }
         key = new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM);

@@ -76,7 +76,7 @@ public final class HazelcastJoining implements Joining {
             String ports = address.length == 2
                     ? "port " + address[1] + " is"
                     : "ports " + PORT + " to " + (PORT + PORTS - 1) + " are";
-            throw new UsageException("--bind: " + ports + " in use on " + address[0] + "; give another one, as in"
+            throw new UsageException("--bind: " + ports + " in use on " + address[0] + "; specify another port, as in"
                     + " --bind " + address[0] + ":6000", e);
         }
     }
@@ -112,7 +112,7 @@ public final class HazelcastJoining implements Joining {
 
     private static int port(String text) {
         if (!text.matches("[0-9]{1,5}") || Integer.parseInt(text) > 65535) {
-            throw new UsageException("--bind: '" + text + "' is not a port; give a number up to 65535");
+            throw new UsageException("--bind: '" + text + "' is not a port; specify a number up to 65535");
         }
         return Integer.parseInt(text);
     }
@@ -127,7 +127,7 @@ public final class HazelcastJoining implements Joining {
                 throw new UsageException("--bind: this machine has no address " + address);
             }
         } catch (SocketException e) {
-            throw new UsageException("--bind: the addresses of this machine are not known: " + e.getMessage(), e);
+            throw new UsageException("--bind: cannot determine this machine's addresses: " + e.getMessage(), e);
         }
     }
 
@@ -142,7 +142,7 @@ public final class HazelcastJoining implements Joining {
             }
             return address.getHostAddress() + host.substring(name.length());
         } catch (UnknownHostException e) {
-            throw new UsageException("--join: there is no host '" + name + "'", e);
+            throw new UsageException("--join: unknown host '" + name + "'", e);
         }
     }
 
@@ -159,7 +159,7 @@ public final class HazelcastJoining implements Joining {
         String pod = podAddress().getCanonicalHostName();
         int dot = pod.indexOf('.');
         if (dot < 0 || !pod.contains(".svc")) {
-            throw new UsageException("--join kubernetes: the pod '" + pod + "' belongs to no headless service; set"
+            throw new UsageException("--join kubernetes: the pod '" + pod + "' is not part of a headless service; set"
                     + " 'subdomain' in its manifest to the name of one");
         }
         return pod.substring(dot + 1);
@@ -176,7 +176,7 @@ public final class HazelcastJoining implements Joining {
 
         @Override
         public void memberRemoved(MembershipEvent event) {
-            notes.accept(Members.address(event.getMember()) + " has left");
+            notes.accept(Members.address(event.getMember()) + " left the search");
         }
     }
 }

@@ -116,7 +116,7 @@ final class SharedQueue implements ExecutionQueue {
         long needed = state.nanos() > options.timeNanos() ? state.bound() : options.executions();
         long finished = members.finished();
         return finished >= needed ? Optional.empty()
-                : Optional.of("the joined processes have finished only " + Quantity.of(finished, "execution")
+                : Optional.of("the joined processes finished only " + Quantity.of(finished, "execution")
                         + ", which is less than the budget; run the search again");
     }
 

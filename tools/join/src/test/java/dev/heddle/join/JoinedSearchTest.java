@@ -276,7 +276,7 @@ class JoinedSearchTest {
 
     @Test
     void unusableAddressesAreRefused() {
-        assertRefused("no-such-host.invalid", "127.0.0.1", "there is no host 'no-such-host.invalid'");
+        assertRefused("no-such-host.invalid", "127.0.0.1", "unknown host 'no-such-host.invalid'");
         assertRefused("192.0.2.1", "127.0.0.1", "needs --bind");
         assertRefused("kubernetes", "127.0.0.1", "needs --bind");
         assertRefused("localhost", "127.0.0.1:x", "'x' is not a port");

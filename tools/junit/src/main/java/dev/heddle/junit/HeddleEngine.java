@@ -181,7 +181,7 @@ public final class HeddleEngine implements TestEngine {
                     listener.executionStarted(method);
                     listener.executionFinished(method, TestExecutionResult.failed(new IllegalStateException(
                             "the test '" + method.getDisplayName()
-                                    + "' has no result in Heddle; if you have selected it"
+                                    + "' has no result in Heddle; if you selected it"
                                     + " alone, select its whole class")));
                 } else {
                     listener.executionSkipped(method, "it has no result in Heddle");

@@ -63,7 +63,7 @@ public final class SbtTests implements Framework {
     public Runner runner(String[] args, String[] remoteArgs, ClassLoader loader) {
         Stream.of(args).filter(TAG_FILTER.asMatchPredicate()).findFirst().ifPresent(filter -> {
             throw new UsageException("Heddle cannot filter tests by tags in sbt, but got '" + filter + "'; select"
-                    + " classes or tests by their names, and pass the filter only to its own framework");
+                    + " classes or tests by name, and pass the filter only to its own framework");
         });
         BuildProperties.requireKnown(Stream.of(args).filter(argument -> argument.startsWith("-D"))
                 .map(argument -> argument.substring("-D".length()).split("=", 2)[0]).toList());

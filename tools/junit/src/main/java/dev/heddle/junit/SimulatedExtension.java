@@ -57,7 +57,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
         TestVerdict worst = once(List.of(outer, test), context,
                 () -> EmbeddedSuite.withAcceptedTestsRun(outer, List.of(test), own)).stream()
                 .min(Comparator.comparing(TestVerdict::outcome))
-                .orElseThrow(() -> new TestAbortedException("the schedule that is replayed belongs to another test"));
+                .orElseThrow(() -> new TestAbortedException("the schedule being replayed belongs to another test"));
         if (worst.failsBuild()) {
             throw EmbeddedSuite.failure(worst);
         } else if (!worst.hasPassed()) {

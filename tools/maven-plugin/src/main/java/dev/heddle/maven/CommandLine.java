@@ -91,7 +91,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
                 String text = Files.readString(output);
                 if (text.isBlank()) {
                     messages.forEach(log);
-                    throw new IOException("Heddle's JVM ended with exit code " + exit + " and printed nothing to"
+                    throw new IOException("Heddle's JVM exited with code " + exit + " and printed nothing to"
                             + " standard output; see the lines above");
                 }
                 ResultJson json = ResultJson.parse(text);

@@ -48,7 +48,7 @@ final class ConfigurationElements {
         for (Xpp3Dom setting : settings.getChildren()) {
             if (setting.getChildCount() > 0) {
                 throw new MojoExecutionException("the setting <" + setting.getName() + "> has child elements; separate"
-                        + " its values by commas");
+                        + " its values with commas");
             }
         }
     }

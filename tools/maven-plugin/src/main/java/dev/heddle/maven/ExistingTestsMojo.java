@@ -41,7 +41,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     private static final int FAILED = 10;
     private static final int UNSUPPORTED = 13;
 
-    private static final String SKIPPING = "; or leave the goal out with -Dheddle.skip";
+    private static final String SKIPPING = "; or skip the goal with -Dheddle.skip";
 
     /** The command-line properties that a replay does not need, or must not show. */
     private static final Pattern NOT_REPLAYED =
@@ -123,7 +123,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     private Optional<ResultJson> run(TestRunner runner, Path directory, int remaining)
             throws IOException, MojoExecutionException {
         long startNanos = WallClock.nanos();
-        getLog().info("asking " + runner.name() + " for its tests and their settings; it runs none of them");
+        getLog().info("asking " + runner.name() + " for its tests and their settings, without running them");
         Path temporary = Files.createTempDirectory(Files.createDirectories(base().resolve(out())), "probe-");
         try {
             TestLaunch launch = runner.probe(session(), lifecycle, plugins, temporary).orElse(null);
@@ -154,7 +154,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         List<String> entries = new ArrayList<>(launch.classPath());
         Build build = project().getBuild();
         if (Stream.of(build.getOutputDirectory(), build.getTestOutputDirectory()).anyMatch(ModuleServices::isModule)) {
-            getLog().info("the modules run on the classpath, so a test of their names or their encapsulation fails");
+            getLog().info("the modules run on the classpath, so tests of module names or encapsulation will fail");
             entries.add(ModuleServices.write(entries, temporary.resolve("services")).toString());
         }
         return entries;
@@ -255,7 +255,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         if (!results().recordEnd(project().getId(), skipped, modulesWithGoal())) {
             return;
         } else if (results().isUnchecked()) {
-            throw new MojoFailureException("no test was checked: the build has none" + SKIPPING);
+            throw new MojoFailureException("no test was checked: the build has no tests" + SKIPPING);
         }
         List<ResultJson> all = results().all();
         if (modules().size() > 1 && schedule == null && !all.isEmpty()) {

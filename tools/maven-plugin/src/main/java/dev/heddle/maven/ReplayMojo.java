@@ -43,7 +43,7 @@ final class ReplayMojo extends HeddleMojo {
         List<String> files = schedules == null || schedules.isEmpty() ? regressionSchedules() : schedules;
         if (files.isEmpty() && calledDirectly() && modules().size() == 1) {
             throw new MojoFailureException("nothing was replayed, because there are no schedules in " + regressions()
-                    + "; copy one there, or name it with -Dheddle.schedules=FILE");
+                    + "; copy one there, or specify one with -Dheddle.schedules=FILE");
         } else if (files.isEmpty()) {
             getLog().info("there are no schedules in " + regressions());
             return;
@@ -73,7 +73,7 @@ final class ReplayMojo extends HeddleMojo {
         try {
             heddle(new Options("report", failed.name()).put("--output", page), CommandLine.SHORT_RUN);
         } catch (IOException e) {
-            getLog().warn("cannot write a page about " + failed.name() + ": " + e.getMessage());
+            getLog().warn("cannot write the report page for " + failed.name() + ": " + e.getMessage());
         }
         return Files.exists(base().resolve(page)) ? failed.shownIn(page) : failed;
     }

@@ -17,7 +17,7 @@ final class RunMojo extends HeddleMojo {
     void run() throws IOException, MojoFailureException {
         int exit = show(new Options(arguments.strip().split(" +")));
         if (exit != 0) {
-            throw new MojoFailureException("heddle " + arguments + " ended with exit code " + exit + "; see above");
+            throw new MojoFailureException("heddle " + arguments + " exited with code " + exit + "; see above");
         }
     }
 }

@@ -102,7 +102,7 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
 
     String name() {
         return plugin.getArtifactId() + " (" + id + (version.equals(plugin.getVersion()) ? ""
-                : "; version " + version + ", because " + plugin.getVersion() + " does not know JUnit 5") + ")";
+                : "; version " + version + ", because " + plugin.getVersion() + " does not support JUnit 5") + ")";
     }
 
     /**

@@ -58,7 +58,7 @@ class ConfigurationElementsTest {
         configuration.getChild("settings").addChild(bugs);
         Plugin plugin = new Plugin();
         plugin.setConfiguration(configuration);
-        assertEquals("the setting <bugs> has child elements; separate its values by commas", refusal(plugin));
+        assertEquals("the setting <bugs> has child elements; separate its values with commas", refusal(plugin));
     }
 
     private static String refusal(Plugin plugin) {

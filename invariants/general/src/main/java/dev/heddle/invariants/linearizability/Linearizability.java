@@ -97,7 +97,7 @@ public final class Linearizability<S> implements Invariant {
 
     @Override
     public String needs() {
-        return "a reply to a client's command that is a result";
+        return "a client command that returns a result";
     }
 
     /** An operation and the state of its copies. */

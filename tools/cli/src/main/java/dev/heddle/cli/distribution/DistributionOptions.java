@@ -36,7 +36,7 @@ public final class DistributionOptions {
     @Option(
             names = "--bind",
             paramLabel = "ADDRESS[:PORT]",
-            description = "The address of this machine for --join. '*' stands for any number, as in '10.0.0.*'"
+            description = "The address of this machine for --join. '*' matches any number, as in '10.0.0.*'"
                     + " (default: 127.0.0.1, which other machines cannot reach).")
     private String address = "127.0.0.1";
 
@@ -68,13 +68,13 @@ public final class DistributionOptions {
         boolean shard = values.has(Settings.SHARD);
         String option = shard ? "--shard" : "--join";
         if (shard && !hosts.isEmpty()) {
-            throw new UsageException("--join and --shard cannot be combined; leave one out");
+            throw new UsageException("--join and --shard cannot be combined; remove one");
         } else if (shard || !hosts.isEmpty()) {
             if (!values.has(Settings.SEED)) {
                 throw new UsageException(
                         option + " needs --seed, so that all processes run the same search; add --seed N");
             } else if (values.get(Settings.WRITE_ACCEPTED)) {
-                throw new UsageException(option + " and --write-accepted cannot be combined; leave one out");
+                throw new UsageException(option + " and --write-accepted cannot be combined; remove one");
             }
         }
     }
@@ -86,6 +86,6 @@ public final class DistributionOptions {
                 CommandSettings.of(command, values, classPath).values(), result.search().tally());
         Path file = files.saveRelative(shard.fileName(), new ShardResult(0, shard, result.verdicts(), search)::json);
         return "the result of shard " + shard + " is in " + file
-                + "; when all shards have ended, run 'merge' with their directories";
+                + "; when all shards have finished, run 'merge' with their directories";
     }
 }

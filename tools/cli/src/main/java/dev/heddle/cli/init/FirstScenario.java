@@ -29,16 +29,16 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
 
             /**
              * Starts %1$s, crashes it and starts it again. In each execution, Heddle checks that no exception
-             * leaves a thread or an actor, and that there is no deadlock and no data race.
+             * escapes a thread or an actor, and that there is no deadlock and no data race.
              */
             public class %1$sScenario {
                 public static Scenario scenario() {
                     String[] arguments = {};
                     // For a cluster: Scenario.processes(3, () -> %1$s.main(arguments)), and Fault.PARTITION below.
                     return Scenario.processes(Scenario.process("app", %1$s::main, arguments))
-                            // Next, say what clients send: an HTTP request, or a message for the guardian actor.
+                            // Next, specify what clients send: an HTTP request, or a message for the guardian actor.
                             // .clientsSend(rng -> "GET /orders/" + rng.between(1, 3))
-                            // Then say what must hold.
+                            // Then specify what must hold.
                             // .check(Property.repliesToEachCommand(Duration.ofMinutes(1)))
                             // .never("server-error", s -> s.replies(HttpReply.class).stream()
                             //         .anyMatch(reply -> reply.status() == 500))
@@ -86,7 +86,7 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
         } else if (named.size() > 1) {
             throw new UsageException("there are several main classes: " + names(named)
                     + "; run init in the directory of"
-                    + " one module, or name a class: " + Launch.commandLine(List.of("init", named.get(0).name())));
+                    + " one module, or specify a class: " + Launch.commandLine(List.of("init", named.get(0).name())));
         }
         return named.get(0);
     }

@@ -21,7 +21,7 @@ public final class ClassPathOption {
             names = "--classpath",
             paramLabel = "JARS",
             description = "Jars and directories of your scenario and its libraries, separated by ':';"
-                    + " repeatable. DIR/* stands for all jars in DIR. TARGET is then a class name.")
+                    + " repeatable. DIR/* matches all jars in DIR. TARGET is then a class name.")
     private List<String> given = new ArrayList<>();
 
     /** Returns the entries in order, each a directory or a jar. */
@@ -33,7 +33,7 @@ public final class ClassPathOption {
                 TargetClassPath.requireUsable(entries, "classpath");
                 if (entries.isEmpty()) {
                     throw new UsageException("--classpath: there is no jar in '" + part
-                            + "'; name the jars and directories of your scenario and its libraries");
+                            + "'; specify the jars and directories for your scenario and its libraries");
                 }
                 paths.addAll(entries);
             } catch (InvalidPathException e) {

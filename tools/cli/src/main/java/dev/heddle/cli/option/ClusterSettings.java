@@ -58,7 +58,7 @@ record ClusterSettings(String text, List<String> notCovered) {
         }
         unset(config).findFirst().ifPresent(setting -> {
             throw new UsageException("--config " + file + ": " + setting + "; set that environment variable to its"
-                    + " value in production");
+                    + " production value");
         });
         List<String> notCovered = new ArrayList<>(unset(withPlaceholders).toList());
         includer.missing().forEach(name -> notCovered.add("the include of '" + name + "', which is missing or empty"));
@@ -95,11 +95,11 @@ record ClusterSettings(String text, List<String> notCovered) {
         String settings = accepted(config).map(Secrets::mask).collect(Collectors.joining(","));
         if (settings.isEmpty()) {
             throw new UsageException("--config " + file + " has no cluster settings (akka.cluster or"
-                    + " pekko.cluster); give the application.conf that your nodes start with");
+                    + " pekko.cluster); specify the application.conf that your nodes start with");
         }
         if (settings.contains("split-brain-resolver.") && !settings.contains("downing-provider-class=")) {
-            throw new UsageException("--config " + file + ": the split-brain resolver is off, so its settings have"
-                    + " no effect; set cluster.downing-provider-class, as the documentation of the resolver says");
+            throw new UsageException("--config " + file + ": the split-brain resolver is disabled, so its settings have"
+                    + " no effect; set cluster.downing-provider-class, as described in the resolver's documentation");
         }
         return settings;
     }

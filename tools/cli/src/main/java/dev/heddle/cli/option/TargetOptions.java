@@ -27,7 +27,7 @@ public final class TargetOptions {
     @Option(
             names = CONFIG,
             paramLabel = "FILE",
-            description = "With the target 'cluster': test the cluster settings of this application.conf.")
+            description = "With the target 'cluster': test the cluster settings in this application.conf.")
     private File config;
 
     private List<String> notCovered = List.of();
@@ -54,7 +54,7 @@ public final class TargetOptions {
         notCovered = settings.notCovered();
         SortedMap<String, String> options = new TreeMap<>(header.targetOptions());
         if (options.put("config", settings.text()) != null) {
-            throw new UsageException("--target-option 'config' is given twice; leave one out");
+            throw new UsageException("--target-option 'config' is specified twice; remove one");
         }
         return header.withTargetOptions(options);
     }

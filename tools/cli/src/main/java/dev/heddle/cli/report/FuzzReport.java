@@ -113,7 +113,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (interrupted) {
-            lines.add("interrupted; what was found so far is saved");
+            lines.add("interrupted; the results so far were saved");
         }
         if (result.failures().isEmpty()) {
             lines.add((exit() == ExitCode.OK ? result.conclusion() : "nothing was found") + ": " + effort());
@@ -198,10 +198,10 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         lines.add(location(failing));
         failing.violation().advice().lines().forEach(advice -> lines.add("  " + advice));
         switch (failing.verification().status()) {
-            case DIVERGED -> lines.add("  DOES NOT REPEAT: a strict replay in a fresh JVM diverged, so the target"
+            case DIVERGED -> lines.add("  DOES NOT REPRODUCE: a strict replay in a fresh JVM diverged, so the target"
                     + " is not deterministic:");
             case UNSUPPORTED ->
-                lines.add("  DOES NOT REPEAT: in a strict replay in a fresh JVM the target did something"
+                lines.add("  DOES NOT REPRODUCE: in a strict replay in a fresh JVM the target did something"
                         + " that cannot be controlled:");
             default -> {}
         }
@@ -223,7 +223,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return String.format(Locale.ROOT, "  execution %,d, %s%s%s",
                 failing.find().execution(), failing.find().schedule().length(),
                 failing.schedule() == null ? "" : ", saved in " + text(failing.schedule().getParent()),
-                confirmed ? ", repeats in a fresh JVM" : "");
+                confirmed ? ", reproduced in a fresh JVM" : "");
     }
 
     private boolean timeWasLimited() {

@@ -71,7 +71,7 @@ public record MinimizeReport(MinimizedFailure result) {
         }
         lines.add(headline());
         if (result.verification().failed()) {
-            lines.add("  DOES NOT REPEAT: " + message() + ":");
+            lines.add("  DOES NOT REPRODUCE: " + message() + ":");
             result.verification().output().lines().forEach(line -> lines.add("    " + line));
         }
         for (Other other : result.others()) {
@@ -94,7 +94,7 @@ public record MinimizeReport(MinimizedFailure result) {
                 Quantity.of(minimized.replays(), "replay"), minimized.nanos() / 1e9, result.earlyEnd(),
                 minimized.oneMinimal() ? ", 1-minimal" : "",
                 Boolean.TRUE.equals(result.verification().confirmed())
-                        ? ", repeats in a fresh JVM"
+                        ? ", reproduced in a fresh JVM"
                         : "");
     }
 }

@@ -174,8 +174,8 @@ public record ReplayVerdict(
         return List.of(
                 "  " + heading + ":",
                 "    the target's code, options or seeded bugs have changed since the recording",
-                "    state that outlives an execution: an object that the scenario's method has created, a file",
-                "    a value of this machine: its locale, an environment variable",
-                "  'audit' with this schedule names the first difference");
+                "    state that outlives an execution: an object that the scenario method created, a file",
+                "    a machine-specific value: the locale, an environment variable",
+                "  'audit' with this schedule shows the first difference");
     }
 }

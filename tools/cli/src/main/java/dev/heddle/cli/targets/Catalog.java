@@ -78,7 +78,7 @@ public final class Catalog {
         if (bundled.containsKey(name)) {
             if (!classPath.isEmpty()) {
                 throw new UsageException("the target '" + name + "' is bundled, so --classpath has no effect:"
-                        + " remove it, or name a scenario class of your own");
+                        + " remove it, or specify your own scenario class");
             }
             TargetFactory factory = bundled.get(name).get();
             return () -> factory;
@@ -87,11 +87,11 @@ public final class Catalog {
             return TestSource.names(name) ? new TestSource(name, classPath) : scenario(name, classPath);
         }
         if (name.contains(".")) {
-            throw new UsageException("the target '" + name + "' is a class name: say where it is with"
+            throw new UsageException("the target '" + name + "' is a class name: specify its location with"
                     + " --classpath JARS (bundled targets are " + String.join(", ", names()) + ")");
         }
         throw new UsageException(Nearest.unknown("target", name, names())
-                + "; for your own scenario, give its class name and --classpath JARS");
+                + "; for your own scenario, specify its class name and --classpath JARS");
     }
 
     private TargetSource scenario(String name, List<Path> classPath) {
