@@ -59,7 +59,7 @@ public final class Fake<T> implements Service.Embedded<T> {
 
     private @Nullable Object call(Method method, Object[] arguments) throws Throwable {
         if (context == null) {
-            throw HookError.wrong(toString(), "is not a part of the scenario; add it with Scenario.uses");
+            throw HookError.wrong(toString(), "is not part of the scenario; add it with Scenario.uses");
         }
         return context.invoke(this, method, arguments);
     }

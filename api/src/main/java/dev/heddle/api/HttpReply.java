@@ -53,7 +53,7 @@ public record HttpReply(int status, String body, Map<String, String> headers) {
         if (status == wanted) {
             return this;
         }
-        String problem = "expected the status " + wanted + ", but got " + this;
+        String problem = "expected status " + wanted + ", but got " + this;
         if (status == TOO_MANY_REQUESTS || status >= SERVER_ERROR) {
             throw new IOException(problem);
         }

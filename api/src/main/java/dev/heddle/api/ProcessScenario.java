@@ -74,7 +74,7 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
      */
     public ProcessScenario client(String name, Session.Code code) {
         if (name.matches("c[0-9]+")) {
-            throw new IllegalArgumentException("the name '" + name + "' is reserved; give the client another one");
+            throw new IllegalArgumentException("the name '" + name + "' is reserved; choose another client name");
         } else if (!spec.properties.contains(Simple.CLIENT_ASSERTIONS)) {
             spec.properties.add(Simple.CLIENT_ASSERTIONS);
         }

@@ -120,7 +120,7 @@ public abstract sealed class ScenarioBuilder<S extends Scenario> implements Scen
     @Override
     public S runsFor(Duration time) {
         if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(Duration.ofDays(365)) > 0) {
-            throw new IllegalArgumentException("runsFor must lie between 1 ms and 365 days, was " + time);
+            throw new IllegalArgumentException("runsFor must be between 1 ms and 365 days, was " + time);
         }
         spec.runsFor = time;
         return self();

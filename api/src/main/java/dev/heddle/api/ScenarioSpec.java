@@ -113,7 +113,7 @@ public final class ScenarioSpec {
         Set<String> seen = new HashSet<>();
         for (NodeSpec<?> node : nodes) {
             if (node == null) {
-                throw new IllegalArgumentException("a node of the scenario is null; create it before Scenario.of(…)");
+                throw new IllegalArgumentException("a node in the scenario is null; create it before Scenario.of(…)");
             } else if (!seen.add(node.name())) {
                 throw new IllegalArgumentException("two nodes are named '" + node.name() + "'; give each its own name");
             }
@@ -152,7 +152,7 @@ public final class ScenarioSpec {
     /** Returns the length of a recovery phase, or throws if it is negative or too long. */
     static Duration deadline(String name, Duration length) {
         if (length.isNegative() || length.toMillis() > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException(name + " must lie between 0 and 2^31 ms, was " + length);
+            throw new IllegalArgumentException(name + " must be between 0 and 2^31 ms, was " + length);
         }
         return length;
     }

@@ -286,7 +286,7 @@ public final class SimulatedProcess {
                 + " or Kafka.at(address); see docs/services.md";
         if (!hasPeers()) {
             Carrier.deny(action, "put the connection behind an interface, and give the application an"
-                    + " implementation that answers from memory");
+                    + " in-memory implementation");
         } else if (!peerChecks.containsKey(action)) {
             UncontrolledBehavior behavior =
                     UncontrolledBehavior.by(node.name(), action + Frames.caller(), remedy, false);

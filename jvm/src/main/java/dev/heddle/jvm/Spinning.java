@@ -215,7 +215,7 @@ final class Spinning {
             throw thread.refuse(
                     "has been running in a loop for " + TimeUnit.NANOSECONDS.toSeconds(limitNanos)
                             + " s of simulated time",
-                    "end the loop, or let it wait with a sleep, a lock or a queue; if it only needs more time, start"
+                    "exit the loop, or make it sleep or block on a lock or queue; if it only needs more time, start"
                             + " the JVM with -D" + Watchdog.PROPERTY + "=60s",
                     true);
         } else if (Frames.canBePreempted(thread)) {

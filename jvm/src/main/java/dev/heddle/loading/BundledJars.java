@@ -86,7 +86,7 @@ public final class BundledJars {
             return unpacked;
         } catch (IOException e) {
             throw new LoadingException("cannot unpack the bundled jars: " + e.getMessage()
-                    + "; set " + CacheDirectory.VARIABLE + " to a directory that can be written", e);
+                    + "; set " + CacheDirectory.VARIABLE + " to a writable directory", e);
         }
     }
 

@@ -115,7 +115,7 @@ final class ClassWeaver {
             return new ClassRewriter(Agent.HANDLERS, classes.reportingTo(lookedUp::add)).rewrite(bytes);
         } catch (IllegalArgumentException e) {
             throw new LoadingException(name + " in " + source + " is not a valid class file"
-                    + (e.getMessage() == null ? "" : " (" + e.getMessage() + ")") + "; build it again", e);
+                    + (e.getMessage() == null ? "" : " (" + e.getMessage() + ")") + "; rebuild it", e);
         }
     }
 }

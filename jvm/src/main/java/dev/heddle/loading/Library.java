@@ -100,8 +100,8 @@ enum Library {
     /** Returns a remark if the version on a classpath is newer than those that Heddle is tested with. */
     Optional<String> remark(ClassPath classPath) {
         String version = version(classPath);
-        return Optional.of(title + " " + version + " is newer than " + newest + ", the last version that Heddle is"
-                + " tested with; all interceptions match").filter(remark -> isNewer(version));
+        return Optional.of(title + " " + version + " is newer than " + newest + ", the latest version that Heddle is"
+                + " tested with; all intercepted methods were found").filter(remark -> isNewer(version));
     }
 
     private boolean isNewer(String version) {

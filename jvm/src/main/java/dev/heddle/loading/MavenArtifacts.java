@@ -54,7 +54,7 @@ public final class MavenArtifacts {
             return download(artifacts, System.getProperties(), kept);
         } catch (IOException e) {
             throw new LoadingException("cannot get " + names + " from Maven: " + e.getMessage()
-                    + "; check the coordinates and your settings.xml, or name the jars instead", e);
+                    + "; check the coordinates and your settings.xml, or specify the jars instead", e);
         }
     }
 
@@ -70,7 +70,7 @@ public final class MavenArtifacts {
 
     private static void requireCoordinates(String artifact) {
         if (!COORDINATES.matcher(artifact).matches()) {
-            throw new LoadingException("invalid Maven coordinates '" + artifact + "'; write GROUP:ARTIFACT:VERSION");
+            throw new LoadingException("invalid Maven coordinates '" + artifact + "'; expected GROUP:ARTIFACT:VERSION");
         }
     }
 

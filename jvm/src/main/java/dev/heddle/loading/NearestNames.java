@@ -19,7 +19,7 @@ final class NearestNames {
                 .filter(name -> Similarity.nearest(simple, List.of(simpleName(name))).isPresent())
                 .toList();
         if (similar.stream().anyMatch(name -> name.indexOf('\uFFFD') >= 0)) {
-            return "the class '" + wanted + "' cannot be found: the locale does not have all characters of its name; "
+            return "the class '" + wanted + "' cannot be found: the locale cannot encode all characters in its name; "
                     + "set the environment variable LC_ALL to C.UTF-8";
         }
         Map<String, String> scenarios = similar.stream()
@@ -28,7 +28,7 @@ final class NearestNames {
                         TreeMap::new));
         return "there is no class '" + wanted + "' on the classpath" + Similarity.nearest(simple, scenarios.keySet())
                 .map(near -> "; did you mean " + scenarios.get(near) + "?")
-                .orElse("; add the jar or directory that holds it");
+                .orElse("; add the jar or directory that contains it");
     }
 
     /** Returns true if a class or a superclass declares or calls a method that returns a scenario. */

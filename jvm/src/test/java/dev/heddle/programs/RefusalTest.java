@@ -75,7 +75,7 @@ class RefusalTest {
 
     @Test
     void connectionsToServersOutside() {
-        String what = "connected to localhost, where no node and no simulated service listens";
+        String what = "connected to localhost, where no node or simulated service is listening";
         assertDenied(what, ConnectException.class, () -> new Socket("localhost", 1).close());
         assertDenied(what, ConnectException.class, () -> URI.create("http://localhost:1/").toURL().openStream());
     }
@@ -114,8 +114,8 @@ class RefusalTest {
 
     @Test
     void theEndOfTheJvm() {
-        assertRefused("tried to end the JVM", () -> System.exit(1));
-        assertRefused("tried to end the JVM", () -> Runtime.getRuntime().halt(1));
+        assertRefused("tried to exit the JVM", () -> System.exit(1));
+        assertRefused("tried to exit the JVM", () -> Runtime.getRuntime().halt(1));
     }
 
     @Test
@@ -128,8 +128,8 @@ class RefusalTest {
 
     @Test
     void theStandardInput() {
-        assertRefused("read the standard input", () -> System.in.read());
-        assertRefused("read the standard input", () -> new Scanner(System.in).nextLine());
+        assertRefused("read from standard input", () -> System.in.read());
+        assertRefused("read from standard input", () -> new Scanner(System.in).nextLine());
     }
 
     @Test

@@ -93,7 +93,7 @@ final class Installations {
             main.setAccessible(true);
             return main;
         } catch (NoSuchMethodException e) {
-            throw new LoadingException(name + " has no public static method main(String[]); name another class", e);
+            throw new LoadingException(name + " has no public static method main(String[]); specify another class", e);
         } catch (NoClassDefFoundError e) {
             throw new LoadingException(classes.missing(name, e), e);
         }

@@ -78,7 +78,7 @@ public final class ScenarioTargets implements TargetFactory {
                     : type.getName() + " has no method '" + name + "' without parameters that returns a "
                             + Scenario.class.getName());
         } else if (scenarios.size() > 1) {
-            throw new IllegalArgumentException(type.getName() + " has several scenarios; name one of them: "
+            throw new IllegalArgumentException(type.getName() + " has several scenarios; specify one of them: "
                     + scenarios.keySet().stream().map(other -> type.getName() + "#" + other).sorted()
                             .collect(Collectors.joining(", ")));
         }
@@ -165,7 +165,7 @@ public final class ScenarioTargets implements TargetFactory {
             if (scenario == null) {
                 throw new IllegalArgumentException(name + " returned null; return Scenario.of(…)");
             } else if (scenario instanceof ProcessScenario processes && setup.option("remoting",
-                    "Heddle's fast transport, or Akka's own on the simulated TCP", Remoting.FAST) == Remoting.REAL) {
+                    "Heddle's fast transport, or Akka's own over simulated TCP", Remoting.FAST) == Remoting.REAL) {
                 processes.realRemoting();
             }
             return scenario;

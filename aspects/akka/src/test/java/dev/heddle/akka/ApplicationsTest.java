@@ -112,8 +112,8 @@ class ApplicationsTest {
 
     @Test
     void queriesReadTheSimulatedJournal() throws ScheduleException {
-        assertEquals("id [a2]; ids [Cart|a, Cart|b]; rejected: n1 sent the simulated read journal a request that it"
-                + " does not know: events by tag from a TimestampOffset; slices [b1, a2]; tag [b1, a2]",
+        assertEquals("id [a2]; ids [Cart|a, Cart|b]; rejected: n1 sent the simulated read journal an unsupported"
+                + " request: events by tag from a TimestampOffset; slices [b1, a2]; tag [b1, a2]",
                 run(MODULES, "Networked", Map.of("case", "queries"), null));
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class BreakingTest {
     private static final String SOCKET =
-            " connected to localhost:1, where no node and no simulated service listens (at Breaking.connect(";
+            " connected to localhost:1, where no node or simulated service is listening (at Breaking.connect(";
 
     private static void assertRejected(String beginning, Rig rig) {
         assertTrue(String.valueOf(rig.uncontrolled()).startsWith(beginning), rig.uncontrolled());
@@ -47,7 +47,7 @@ class BreakingTest {
     @Test
     void aNodeMustNotEndTheSystem() {
         try (Rig rig = Rig.of("Breaking", "terminate").run(Script.start().command("go"))) {
-            assertRejected("n1 ended the actor system", rig);
+            assertRejected("n1 terminated the actor system", rig);
         }
     }
 

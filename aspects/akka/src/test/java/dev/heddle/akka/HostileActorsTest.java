@@ -22,8 +22,8 @@ class HostileActorsTest {
     private static final int WIDTH = 108;
 
     private static final String ACTORS = """
-            exits by reference                            13  n tried to end the JVM (at HostileActors.lambda$processes$
-            halts by reference                            13  n tried to end the JVM (at HostileActors.lambda$processes$
+            exits by reference                            13  n tried to exit the JVM (at HostileActors.lambda$processes
+            halts by reference                            13  n tried to exit the JVM (at HostileActors.lambda$processes
             interrupts all threads                        0
             interrupts its thread group                   0
             takes away the class loader                   0
@@ -37,7 +37,7 @@ class HostileActorsTest {
             notifies without a monitor                    10  n threw IllegalMonitorStateException: current thread is no
             loads a class whose initializer fails         10  n threw ExceptionInInitializerError, caused by NumberForma
             loads a class whose initializer waits         0
-            loads a class whose initializer exits         13  n tried to end the JVM (at HostileActors$Exiting.<clinit>(
+            loads a class whose initializer exits         13  n tried to exit the JVM (at HostileActors$Exiting.<clinit>
             sends null                                    10  n threw akka.actor.InvalidMessageException: Message sent f
             sends a list that contains itself             0
             sends two lists that contain each other       0
@@ -58,7 +58,7 @@ class HostileActorsTest {
             sets a timer of 200 days                      0
             sets a timer of no time without end           0
             repeats a timer each nanosecond               0
-            repeats a timer of no time                    10  n threw IllegalArgumentException: the period of a timer mu
+            repeats a timer of no time                    10  n threw IllegalArgumentException: the timer period must be
             has a receive timeout of a nanosecond         0
             sets a million timers                         13  one step created 200000 messages, timers and tasks; the la
             throws without a message                      10  n threw IllegalStateException in HostileActors.exceptions
@@ -80,9 +80,9 @@ class HostileActorsTest {
             creates a child with a wrong constructor      10  n threw IllegalArgumentException: no matching constructor
             kills all actors                              0
             kills system actors                           0
-            kills the guardian                            13  n/user ended the actor system, which it shares with the ot
-            stops its guardian                            13  n ended the actor system, which it shares with the other n
-            shuts the system down                         13  n ended the actor system, which it shares with the other n
+            kills the guardian                            13  n/user terminated the actor system, which it shares with t
+            stops its guardian                            13  n terminated the actor system, which it shares with the ot
+            shuts the system down                         13  n terminated the actor system, which it shares with the ot
             forgets how to behave                         10  n threw NullPointerException: Cannot invoke "akka.actor.Ab
             stashes one message twice                     13  n handled 10000 stashed or replayed messages in one step;
             watches for another message twice             10  n threw IllegalStateException: Watch(Actor[akka://heddle/u
@@ -90,7 +90,7 @@ class HostileActorsTest {
 
     private static final String SCENARIOS = """
             a property changes the state                  10  counter has list=[], count=101
-            a property sends a message                    2   the scenario sent a message from outside of a node; use cl
+            a property sends a message                    2   the scenario sent a message from outside a node; use clien
             a property loops                              13  a handler has been running for 4 s
             a property sleeps for a day                   0
             a property calls itself                       2   the invariant p threw StackOverflowError (at HostileScenar
@@ -106,16 +106,16 @@ class HostileActorsTest {
             a command calls itself                        2   a command for counter threw StackOverflowError (at Hostile
             a million clients                             0
             two billion commands                          0
-            a recovery phase of 1000 years                2   recoversWithin must lie between 0 and 2^31 ms, was PT87600
+            a recovery phase of 1000 years                2   recoversWithin must be between 0 and 2^31 ms, was PT876000
             a share of 5                                  2   the settle fraction must be above 0 and at most 1, was 5.0
             a negative weight                             2   the weight of crash must be 0 or more, was -1.0
             a weight that is no number                    2   the weight of crash must be 0 or more, was NaN
             a negative clock skew                         2   the maximum clock skew must be between 0 and 1 day, was PT
             a configuration that cannot be read           2   Akka's configuration cannot be read: String: 1: expecting
             a dispatcher with threads                     0
-            a process ends at once                        2   the application on n2 exited right away; start its actor s
+            a process ends at once                        2   the application on n2 exited immediately; start its actor
             a process ends after its work                 0
-            a node is null                                2   a node of the scenario is null; create it before Scenario.
+            a node is null                                2   a node in the scenario is null; create it before Scenario.
             a node has a line break                       2   invalid node name 'a b'; use letters, digits, '.', '_' and
             an actor is created too early                 2   HostileScenarios.chosen threw akka.actor.ActorInitializati
             an actor is used twice                        0

@@ -23,7 +23,7 @@ class WrongUseTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             no node | a scenario needs at least one node: Scenario.of(node(…), …)
             two nodes of one name | two nodes are named 'counter'; give each its own name
-            commands for an unknown node | clients send commands to 'other', which is not a node of the scenario; \
+            commands for an unknown node | clients send commands to 'other', which is not a node in the scenario; \
             add it to Scenario.of(…)
             a command that cannot be read back | a command cannot be written to schedules: Callback.run: a lambda \
             cannot be built from its fields; use a record, a case class or a static class
@@ -35,11 +35,11 @@ class WrongUseTest {
             an interface between the actors and the service
             a property that throws | the invariant small threw java.lang.IndexOutOfBoundsException: Index: 1 Size: 1
             two properties of one name | two properties are named 'small'; give each its own name
-            a property of an unknown node | a property reads 'other', which is not a node of the scenario (nodes: \
+            a property of an unknown node | a property reads 'other', which is not a node in the scenario (nodes: \
             counter); add it to Scenario.of(…)
             a field that does not exist | Counter has no field 'cuont' (fields: count)
             a reference to an unknown node | the scenario refers to the unknown node 'countr' (known nodes: counter)
-            a node that is no actor | the function of node 'counter' returned a java.lang.String; it must return a \
+            a node that is no actor | the factory for node 'counter' returned a java.lang.String; it must return a \
             new actor, a Behavior or Props
             no scenario | dev.heddle.scenarios.Wrong.wrong returned null; return Scenario.of(…)
             """)

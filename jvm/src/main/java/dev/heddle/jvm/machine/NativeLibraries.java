@@ -65,7 +65,7 @@ public final class NativeLibraries {
 
     private static void requireAllowed(Class<?> caller, String library) {
         if (SpecialCase.WITHOUT_NATIVE_CODE.appliesTo(caller.getName())) {
-            throw new UnsatisfiedLinkError("a simulation loads no native code");
+            throw new UnsatisfiedLinkError("native code cannot be loaded in a simulation");
         }
         Carrier.current().dependsOnProcess();
         if (SpecialCase.HARMLESS_NATIVE_CODE.appliesTo(caller.getName())) {
@@ -75,7 +75,7 @@ public final class NativeLibraries {
         if (Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip)
                 .noneMatch(name -> !name.isEmpty() && file.contains(name))) {
             throw new UnsatisfiedLinkError(Carrier.deny("loaded native code",
-                    "configure the library to use its Java implementation; if it only computes, add a part of the"
+                    "configure the library to use its Java implementation; if it has no side effects, add part of the"
                             + " name " + file + " to the system property " + ALLOWED));
         }
     }

@@ -47,8 +47,8 @@ public final class OutsideCalls {
      */
     private static void beforeInput() {
         if (ThreadCalls.runsNode() && !SimulatedProcess.current().hasPeers()) {
-            throw Carrier.refusal("read the standard input",
-                    "start the application without the code that waits for a key");
+            throw Carrier.refusal("read from standard input",
+                    "start the application without the code that waits for keyboard input");
         }
         while (ThreadCalls.runsNode()) {
             LockSupport.park();
@@ -64,7 +64,7 @@ public final class OutsideCalls {
     public static void beforeProgram(String[] command) throws IOException {
         if (Descriptors.usesFiles()) {
             throw new IOException(Carrier.deny("started the program " + command[0].replaceFirst(".*/", ""),
-                    "put the command behind an interface, and answer from memory"));
+                    "put the command behind an interface, and use an in-memory fake"));
         }
     }
 
@@ -85,7 +85,7 @@ public final class OutsideCalls {
         if (ThreadCalls.runsNode()) {
             throw new UnsupportedOperationException(
                     Carrier.deny("used a JDK service that needs the real machine",
-                            "switch off this feature of the application; see docs/boundary.md"));
+                            "disable this application feature; see docs/boundary.md"));
         }
     }
 
@@ -93,7 +93,7 @@ public final class OutsideCalls {
     @Intercept.BeforeBody({"sun.rmi.transport.LiveRef.exportObject?", "sun.rmi.transport.LiveRef.getChannel?"})
     public static void beforeRemoteObject() throws IOException {
         if (ThreadCalls.runsNode()) {
-            throw new RemoteException(Carrier.deny("used RMI", "switch off remote JMX, and other uses of RMI"));
+            throw new RemoteException(Carrier.deny("used RMI", "disable remote JMX and other uses of RMI"));
         }
     }
 
@@ -128,7 +128,7 @@ public final class OutsideCalls {
         if (thread != null && thread.process().exits(status, orderly)) {
             throw new ProcessEnded();
         } else if (Instructions.isSimulated()) {
-            throw Carrier.refusal("tried to end the JVM", thread == null
+            throw Carrier.refusal("tried to exit the JVM", thread == null
                     ? SAME_PROCESS
                     : "replace that call in a test; in an actor, use getContext().stop(getSelf())");
         }
@@ -142,7 +142,7 @@ public final class OutsideCalls {
         "java.lang.System.setSecurityManager"}, by = Intercept.Callers.CODE_UNDER_TEST)
     public static void beforeEndOfHeddle() {
         if (!Instructions.isSimulated()) {
-            throw Carrier.refusal("tried to end or restrict the JVM", SAME_PROCESS);
+            throw Carrier.refusal("tried to exit or restrict the JVM", SAME_PROCESS);
         }
     }
 
@@ -169,7 +169,7 @@ public final class OutsideCalls {
         "java.lang.Thread.stop?", "java.lang.Thread.suspend?"})
     public static void beforeChangeOfJvm() {
         if (Instructions.isSimulated()) {
-            throw Carrier.refusal("changed the security settings of the JVM, or stopped threads by force",
+            throw Carrier.refusal("changed the JVM's security settings or forcibly stopped threads",
                     SAME_PROCESS);
         }
     }

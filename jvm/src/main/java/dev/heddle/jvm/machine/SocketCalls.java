@@ -42,7 +42,7 @@ public final class SocketCalls {
             SimulatedProcess observed = SimulatedProcess.current();
             return new ProcessSockets(observed, new TcpNetwork(observed.jvm().port(), List.of()));
         } else if (thread == null || thread.process().node() == null) {
-            throw Carrier.refusal("opened a socket outside of a node", "open it in the code of a node");
+            throw Carrier.refusal("opened a socket outside of a node", "open it from a node's code");
         }
         return new ProcessSockets(thread.process(), thread.process().jvm().tcp());
     }
@@ -155,7 +155,7 @@ public final class SocketCalls {
         @Override
         public boolean unknown(InetSocketAddress address) {
             String location = address.getHostString() + ":" + address.getPort();
-            String action = "connected to " + location + ", where no node and no simulated service listens";
+            String action = "connected to " + location + ", where no node or simulated service is listening";
             if (address.getPort() == POSTGRES_PORT && process.environment() != null && !process.hasPeers()) {
                 Carrier.deny(action, "to give the tests a server, add postgres=jdbc:postgresql://" + location
                         + "/DATABASE to " + ProjectSettings.RESOURCE + "; see docs/testcontainers.md");
@@ -168,8 +168,7 @@ public final class SocketCalls {
         @Override
         public SocketException refuse(String action) {
             return new SocketException(Carrier.deny(action + ", which Heddle does not simulate",
-                    "put the connection behind an interface, and give the application an implementation that answers"
-                            + " from memory"));
+                    "put the connection behind an interface, and give the application an in-memory implementation"));
         }
     }
 }

@@ -138,7 +138,7 @@ final class SimulatedSocketImpl extends SocketImpl {
 
     @Override
     protected void sendUrgentData(int data) throws IOException {
-        throw new SocketException("urgent data are not simulated");
+        throw new SocketException("urgent data is not simulated");
     }
 
     @Override

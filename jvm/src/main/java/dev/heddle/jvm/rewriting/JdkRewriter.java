@@ -226,7 +226,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** Returns the exception for a member that Heddle needs and this JDK does not have. */
     public static IllegalStateException lacks(String member) {
         return new IllegalStateException("Heddle does not support Java " + Runtime.version() + ", which has no "
-                + member + "; use an older JDK, from 17 on");
+                + member + "; use an older JDK (17 or later)");
     }
 
     /** Loads a JDK class, if this version has it, so that a missing member is noticed immediately. */

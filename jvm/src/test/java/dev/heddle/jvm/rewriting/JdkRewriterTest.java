@@ -60,7 +60,7 @@ class JdkRewriterTest {
 
     private static void assertLacks(String member, Class<?> intercepting) {
         assertEquals("Heddle does not support Java " + Runtime.version() + ", which has no " + member
-                + "; use an older JDK, from 17 on",
+                + "; use an older JDK (17 or later)",
                 assertThrows(IllegalStateException.class, () -> install(intercepting)).getMessage());
     }
 

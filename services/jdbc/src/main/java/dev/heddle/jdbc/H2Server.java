@@ -76,7 +76,7 @@ public final class H2Server {
         // The session ends in the background process, because an observer could not wake the threads waiting for the
         // session's locks.
         server.calls.onCrash(
-                () -> server.jvm.background().run(null, () -> remote.broken("the node has crashed", null)));
+                () -> server.jvm.background().run(null, () -> remote.broken("the node crashed", null)));
         return RemoteJdbc.of(remote);
     }
 

@@ -57,7 +57,7 @@ class ServerTest {
     @Test
     void mistakesAreNamed() {
         assertRefused("has no public static method main", () -> askingFor(zooKeeper("ServerConfig")));
-        assertRefused("write GROUP:ARTIFACT:VERSION", () -> askingFor(Program.fromMaven("Main", "zookeeper:3.9.4")));
-        assertRefused("write a host name and a port", () -> Scenario.processes(1, () -> {}).uses(Kafka.at("kafka")));
+        assertRefused("expected GROUP:ARTIFACT:VERSION", () -> askingFor(Program.fromMaven("Main", "zookeeper:3.9.4")));
+        assertRefused("expected a host name and port", () -> Scenario.processes(1, () -> {}).uses(Kafka.at("kafka")));
     }
 }

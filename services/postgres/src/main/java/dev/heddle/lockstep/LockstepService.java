@@ -140,8 +140,8 @@ public final class LockstepService {
 
         private void giveUp(RunawayException runaway) {
             kill();
-            refuse(work() + ", and " + runaway.getMessage(), "let the request end by itself, because no simulated time"
-                    + " passes while a server computes; if it only needs more time, set -D" + Watchdog.PROPERTY
+            refuse(work() + ", and " + runaway.getMessage(), "make the request finish on its own, because no simulated"
+                    + " time passes while a server is busy; if it only needs more time, set -D" + Watchdog.PROPERTY
                     + "=60s");
         }
 

@@ -94,7 +94,7 @@ public final class CommittedRows {
         }
         if (cached.result.error().isPresent()) {
             throw new NodeDownException(List.of(),
-                    "the query '" + sql + "' fails: " + cached.result.error().get());
+                    "the query '" + sql + "' failed: " + cached.result.error().get());
         }
         return cached.result.rows();
     }
@@ -113,12 +113,12 @@ public final class CommittedRows {
         if (result.error().isEmpty()) {
             stored.computeIfAbsent(query, this::readsOnlyTables);
         } else if (!fails(result, MISSING) && !fails(result, BUSY)) {
-            throw HookError.wrong("the query '" + query.sql + "' of a property", "failed: " + result.error().get()
+            throw HookError.wrong("the query '" + query.sql + "' in a property", "failed: " + result.error().get()
                     + (fails(result, CANNOT_EVICT) ? "; set shared_buffers to four times the size of the data" : ""));
         }
         if (!fails(result, BUSY)) {
             host.port().remark(new Remark(result.error().isEmpty() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
-                    "the query '" + query.sql + "', which names an object that never existed"));
+                    "the query '" + query.sql + "', which refers to an object that never existed"));
         }
         return result;
     }
@@ -156,7 +156,7 @@ public final class CommittedRows {
             try {
                 return session.query(sql, LockstepService.nowMicros(host));
             } catch (RunawayException e) {
-                throw HookError.wrong("the query '" + sql + "' of a property", "does not end: " + e.getMessage());
+                throw HookError.wrong("the query '" + sql + "' in a property", "did not finish: " + e.getMessage());
             }
         });
     }

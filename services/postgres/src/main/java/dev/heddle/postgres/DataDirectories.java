@@ -42,7 +42,7 @@ final class DataDirectories {
             return directory.save().with("postgresql.conf", Postmaster.DEFAULTS);
         } catch (IOException e) {
             throw HookError.wrong("initdb in " + programs.directory(), "failed: " + e.getMessage() + "; use a build"
-                    + " with ICU, and if Heddle runs as root, one that the user nobody can read");
+                    + " with ICU, and if Heddle runs as root, one that the user 'nobody' can read");
         }
     }
 

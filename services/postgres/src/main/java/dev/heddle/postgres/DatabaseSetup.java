@@ -54,8 +54,8 @@ public record DatabaseSetup(String database, Credentials owner, List<String> scr
                 return new String(resource != null ? resource.readAllBytes() : Files.readAllBytes(Path.of(name)),
                         StandardCharsets.UTF_8);
             } catch (IOException e) {
-                throw new IllegalArgumentException("cannot read the SQL script '" + name + "'; name a resource on the"
-                        + " classpath, or a file relative to the working directory", e);
+                throw new IllegalArgumentException("cannot read the SQL script '" + name + "'; specify a classpath"
+                        + " resource, or a file relative to the working directory", e);
             }
         });
     }

@@ -44,7 +44,7 @@ final class InitScripts {
     /** @throws HookError if a script fails */
     void runAndShutDown(DatabaseSetup setup) throws IOException, InterruptedException {
         String user = setup.owner().user().isEmpty() ? Postmaster.ADMIN : setup.owner().user();
-        run("the creation of the database " + setup.database(),
+        run("creating the database " + setup.database(),
                 variable("user", user) + variable("database", setup.database())
                         + variable("password", setup.owner().password()) + CREATION,
                 Postmaster.ADMIN, Postmaster.ADMIN);
@@ -81,7 +81,7 @@ final class InitScripts {
                 ended = psql.waitFor(1, TimeUnit.MILLISECONDS);
                 if (nowMicros > endMicros) {
                     throw HookError.wrong(name,
-                            "still sleeps after " + MAX_SLEEP_MINUTES + " minutes; remove that wait");
+                            "is still sleeping after " + MAX_SLEEP_MINUTES + " minutes; remove that wait");
                 }
             }
             if (psql.exitValue() != 0) {
@@ -89,7 +89,7 @@ final class InitScripts {
                         + Files.readString(errors).strip().replace("psql:<stdin>:", "line ").replaceAll("\\s+", " "));
             }
         } catch (RunawayException e) {
-            throw HookError.wrong(name, "does not end: " + e.getMessage() + "; raise -D" + Watchdog.PROPERTY);
+            throw HookError.wrong(name, "did not finish: " + e.getMessage() + "; raise -D" + Watchdog.PROPERTY);
         } finally {
             psql.destroy();
             Files.delete(input);

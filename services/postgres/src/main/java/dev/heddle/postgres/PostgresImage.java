@@ -52,7 +52,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
                 environment.getOrDefault("POSTGRES_DB", owner.user()), owner, scripts(container), settings));
         int version = PostgresServer.majorVersion();
         if (!container.image().isFrom("postgres")) {
-            container.runsInstead("PostgreSQL " + version + " and the extensions of this machine");
+            container.runsInstead("PostgreSQL " + version + " and the locally installed extensions");
         } else if (!container.image().tag().matches(version + "(\\D.*)?")) {
             container.runsInstead("PostgreSQL " + version);
         }
@@ -101,7 +101,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
             Matcher setting = SETTING.matcher(option.replaceFirst("^-N ?", "--max_connections="));
             if (!setting.matches() || option.matches("(-c ?|--)(ssl=(on|true|1)|(config|hba)[_-]file=.*)")) {
                 throw container.unsupported("'" + option + "' in its command",
-                        "pass only settings, as in postgres -c max_connections=200, and use no TLS");
+                        "pass only settings, as in postgres -c max_connections=200, and do not use TLS");
             }
             settings.put(setting.group("name").toLowerCase(Locale.ROOT).replace('-', '_'), setting.group("value"));
         }

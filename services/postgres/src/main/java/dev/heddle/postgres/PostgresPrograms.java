@@ -38,20 +38,20 @@ record PostgresPrograms(Path directory, int majorVersion) {
      */
     static PostgresPrograms find(Map<String, String> environment, List<Path> parents) {
         if (!System.getProperty("os.name").equals("Linux")) {
-            throw HookError.wrong("PostgreSQL", "runs in Heddle only on Linux; use a container or a virtual machine");
+            throw HookError.wrong("PostgreSQL", "is supported only on Linux; use a container or a virtual machine");
         }
         String chosen = environment.getOrDefault(VARIABLE, "");
         if (!chosen.isEmpty()) {
             return Stream.of(Path.of(chosen), Path.of(chosen, "bin")).flatMap(PostgresPrograms::in).findFirst()
                     .orElseThrow(
                             () -> HookError.wrong(VARIABLE, "is '" + chosen + "', which has no PostgreSQL " + OLDEST
-                                    + " or newer; set it to the directory of postgres, initdb and psql"));
+                                    + " or newer; set it to the directory containing postgres, initdb and psql"));
         }
         return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)).map(Path::of)
                 .filter(Path::isAbsolute).flatMap(PostgresPrograms::in).findFirst().or(() -> newestBelow(parents))
                 .orElseThrow(() -> HookError.wrong("PostgreSQL " + OLDEST + " or newer", "is not installed; run '"
                         + installCommand() + "', or set " + VARIABLE
-                        + " to the directory of postgres, initdb and psql"));
+                        + " to the directory containing postgres, initdb and psql"));
     }
 
     private static Optional<PostgresPrograms> newestBelow(List<Path> parents) {

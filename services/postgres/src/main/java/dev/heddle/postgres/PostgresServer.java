@@ -82,8 +82,8 @@ public final class PostgresServer {
         }
         host.port().dependsOn(PRODUCT, majorVersion());
         host.port().remark(new Remark(Remark.Topic.SOUGHT,
-                "PostgreSQL's replicas, its power loss, and races between the"
-                        + " rows of two statements (not simulated)"));
+                "PostgreSQL replicas, database power loss, and row-level races between "
+                        + "two statements (not simulated)"));
     }
 
     /** Ends all sessions as {@code pg_ctl stop} does, and suspends the calling thread until the server has exited. */

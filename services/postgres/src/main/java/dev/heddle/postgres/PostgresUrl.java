@@ -22,7 +22,7 @@ public record PostgresUrl(String host, int port, DatabaseSetup setup) {
     public static PostgresUrl parse(String url) {
         Matcher parts = FORM.matcher(url);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("invalid PostgreSQL URL '" + url + "'; write one like"
+            throw new IllegalArgumentException("invalid PostgreSQL URL '" + url + "'; expected a URL like"
                     + " jdbc:postgresql://db:5432/shop" + (url.contains(",") ? " (replicas are not simulated)" : ""));
         }
         String user = part(parts, "user", "");

@@ -72,7 +72,7 @@ final class Postmaster {
             return tree;
         } catch (IOException e) {
             tree.close();
-            throw HookError.wrong("PostgreSQL " + programs.majorVersion(), "does not start: " + e.getMessage());
+            throw HookError.wrong("PostgreSQL " + programs.majorVersion(), "failed to start: " + e.getMessage());
         }
     }
 }

@@ -118,9 +118,9 @@ final class RunningSession implements Session {
     private URI anyNode() throws ConnectException {
         List<InetSocketAddress> open = all.application.open();
         if (open.isEmpty()) {
-            throw new ConnectException("no node of the application listens on a port");
+            throw new ConnectException("no application node is listening on a port");
         } else if (open.stream().map(InetSocketAddress::getHostString).distinct().count() < open.size()) {
-            throw HookError.wrong("the client " + machine, "names no server, and the application listens on "
+            throw HookError.wrong("the client " + machine, "does not specify a server, and the application listens on "
                     + open.stream().map(RunningSession::url).toList() + "; pass one of these to http(…)");
         }
         return url(open.get(between(0, open.size() - 1)));
@@ -133,7 +133,8 @@ final class RunningSession implements Session {
     @Override
     public HttpSession http(String url) {
         if (!url.matches("https?://[\\w.-]+(:[0-9]{1,5})?/?")) {
-            throw HookError.wrong("the client " + machine, "has the URL '" + url + "'; write it like http://n1:8080");
+            throw HookError.wrong("the client " + machine,
+                    "has an invalid URL '" + url + "'; expected a URL like http://n1:8080");
         }
         return new SessionHttpClient(this, () -> URI.create(url));
     }

@@ -49,7 +49,7 @@ final class SessionHttpClient implements HttpSession {
     @Override
     public HttpSession timeout(Duration limit) {
         if (limit.toMillis() < 1) {
-            throw HookError.wrong("the client " + session.machine, "has the timeout " + limit + "; use 1ms or more");
+            throw HookError.wrong("the client " + session.machine, "has a timeout of " + limit + "; use 1ms or more");
         }
         timeoutMillis = Math.toIntExact(limit.toMillis());
         return this;

@@ -66,7 +66,7 @@ public final class Sessions {
                 commands.calls().get(command.text()) instanceof SessionCalls.Query known ? known : null;
         SessionPlan plan = query != null ? new SessionPlan(0, List.of()) : SessionPlan.parse(command.text())
                 .orElseThrow(() -> HookError.wrong("the command " + command.text(), "is sent to the client "
-                        + command.to() + ", which takes only commands like session-seed 7 steps 1 2"));
+                        + command.to() + ", which accepts only commands like session-seed 7 steps 1 2"));
         RunningSession session = new RunningSession(this, plan, ++started, machine.node());
         Session.Code code = query == null ? client : any -> readBack(query, session);
         new Thread(() -> {
@@ -89,14 +89,14 @@ public final class Sessions {
     public void require(SimulatedProcess client) {
         String name = client.node().name();
         port.remark(new Remark(Remark.Topic.REQUIRED, name, "no session of the client " + name + " reached a server and"
-                + " ran to its end; see where it waits or connects, or run more executions"));
+                + " ran to completion; check where it waits or connects, or run more executions"));
         if (FutureCalls.mayHaveLost(client)) {
-            port.remark(new Remark(Remark.Topic.SOUGHT, "an assertion of the client " + name + " that failed in a"
-                    + " future: Heddle cannot tell whether the client has read that future or another one"));
+            port.remark(new Remark(Remark.Topic.SOUGHT, "an assertion in the client " + name + " that failed in a"
+                    + " future: Heddle cannot tell whether the client read that future or another one"));
         }
         FutureCalls.lostIn(client)
                 .ifPresent(thrown -> port.remark(new Remark(Remark.Topic.REQUIRED,
-                        "an assertion of the client " + name + " failed in a future that nobody read, at "
+                        "an assertion in the client " + name + " failed in a future that was never read, at "
                                 + describe(thrown, client).location() + "; wait for that future")));
     }
 
@@ -108,7 +108,7 @@ public final class Sessions {
             String[] parts = request.split(" ", 3);
             session.query(() -> http.exchange(parts[0], parts[1], parts.length == 2 ? "" : parts[2]));
         } else {
-            throw HookError.wrong("the ReadBack of a session's call", "has the query " + query.query()
+            throw HookError.wrong("the ReadBack of a session's call", "has the unsupported query " + query.query()
                     + "; use a Callable or, for the built-in HTTP client, a request like GET /orders/7");
         }
     }

@@ -68,8 +68,8 @@ final class ClassNames {
         return names.computeIfAbsent(type, key -> {
             String simple = simpleName(type);
             return List.of(simple, simple + "$", type.getName()).stream().filter(name -> find(name) == type).findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(type.getSimpleName() + " cannot be found by its"
-                            + " name; declare the field with this type, or add the class to the scenario's commands"));
+                    .orElseThrow(() -> new IllegalArgumentException(type.getSimpleName() + " cannot be found by "
+                            + "name; declare the field with this type, or add the class to the scenario's commands"));
         });
     }
 

@@ -66,7 +66,7 @@ public final class CommandText {
             }
             throw new IllegalArgumentException(
                     text + " would be read as " + again
-                            + "; its class must store the arguments of its constructor unchanged");
+                            + "; its class must store its constructor arguments unchanged");
         } catch (StackOverflowError e) {
             throw new IllegalArgumentException(
                     command.getClass().getSimpleName() + " contains itself; use a command without cycles", e);

@@ -40,7 +40,7 @@ public final class ClientCommands {
         for (NodeSpec<?> node : to) {
             if (!nodes.contains(node.name())) {
                 throw new IllegalArgumentException("clients send commands to '" + node.name()
-                        + "', which is not a node of the scenario; add it to Scenario.of(…)");
+                        + "', which is not a node in the scenario; add it to Scenario.of(…)");
             }
         }
         Function<NodeSpec<?>, String> path = node -> node instanceof NodeSpec.Child<?> child ? child.path() : "";

@@ -51,7 +51,7 @@ final class CommandClasses {
     /** @throws IllegalArgumentException if commands may not contain the class */
     void requireInCommands(Class<?> type) {
         if (!ofCommands.contains(type)) {
-            throw new IllegalArgumentException(type.getName() + " is not among the classes of the scenario's commands;"
+            throw new IllegalArgumentException(type.getName() + " is not one of the scenario's command classes;"
                     + " if clients may send it, add it with commandClasses");
         }
     }

@@ -64,7 +64,7 @@ public abstract sealed class KeptReply {
     public abstract <T> T as(Class<T> type);
 
     HookError noCopy(String problem, String remedy) {
-        return HookError.wrong("a property", "reads a reply of the class " + original.getClass().getSimpleName()
+        return HookError.wrong("a property", "reads a reply of type " + original.getClass().getSimpleName()
                 + ", which " + problem + " and cannot be copied; " + remedy);
     }
 
@@ -118,7 +118,7 @@ public abstract sealed class KeptReply {
                 }
                 return type.cast(copy == null ? original : copy);
             } catch (IllegalArgumentException | ClassCastException e) {
-                throw noCopy("the application has changed since", "reply with an immutable copy");
+                throw noCopy("the application later modified", "reply with an immutable copy");
             }
         }
     }
@@ -135,7 +135,7 @@ public abstract sealed class KeptReply {
 
         @Override
         public <T> T as(Class<T> type) {
-            throw noCopy("has another classpath",
+            throw noCopy("has a different classpath",
                     "use replies that are the same in all versions, such as strings or HTTP");
         }
     }

@@ -21,7 +21,7 @@ public interface LocalServer {
      */
     static void offerConfigured(SimulatedProcess tests) {
         if (tests.loader() instanceof RewriterOwner owner && !owner.settings().postgres().url().isEmpty()) {
-            String subject = "the setting postgres in " + ProjectSettings.RESOURCE;
+            String subject = "the postgres setting in " + ProjectSettings.RESOURCE;
             try {
                 ((LocalServer) KnownImage.POSTGRES.load(tests.jvm()).orElseThrow(
                         () -> new IllegalArgumentException("a module is missing; " + KnownImage.POSTGRES.howToAdd())))

@@ -30,8 +30,8 @@ public final class SimulatedContainer {
     public static void requireSupported(ImageName image) {
         KnownImage.of(image);
         if (SimulatedThread.current() == null || SimulatedProcess.current().environment() == null) {
-            throw Carrier.refusal("started a container of the image " + image + " outside of a process",
-                    "start it in the code of a process, or give the scenario a server with Scenario.uses");
+            throw Carrier.refusal("started a container from the image " + image + " outside of a process",
+                    "start it from within a process, or give the scenario a server with Scenario.uses");
         }
     }
 
@@ -45,7 +45,7 @@ public final class SimulatedContainer {
         SimulatedProcess parent = SimulatedProcess.current();
         KnownImage known = KnownImage.of(image);
         ContainerImage server = known.load(parent.jvm()).orElseThrow(() -> Carrier.refusal(
-                "started a container of the image " + image + " without heddle-" + known.id(), known.howToAdd()));
+                "started a container from the image " + image + " without heddle-" + known.id(), known.howToAdd()));
         for (int port : parent.jvm().tcp().portsOf(parent.node())) {
             if (spec.ports().containsValue(port)) {
                 throw new BindException("port " + port + " is already allocated");
@@ -94,7 +94,7 @@ public final class SimulatedContainer {
      * @param part such as "the file /init.sh"
      */
     public Error unsupported(String part, String remedy) {
-        return Carrier.refusal("started a container of the image " + image + " with " + part
+        return Carrier.refusal("started a container from the image " + image + " with " + part
                 + ", which Heddle does not support", remedy + "; see docs/testcontainers.md");
     }
 

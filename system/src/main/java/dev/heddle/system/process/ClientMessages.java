@@ -31,9 +31,9 @@ public final class ClientMessages {
         try {
             return translation.toProgram(original, client::address);
         } catch (IllegalArgumentException e) {
-            throw HookError.wrong("the command " + command.arrived().text(), "does not fit the classes of "
+            throw HookError.wrong("the command " + command.arrived().text(), "does not match the classes of "
                     + (node.version() == AppVersion.ONLY ? "the program" : node.version().words()) + " on "
-                    + node.name() + " (" + e.getMessage() + "); send only commands that both classpaths have");
+                    + node.name() + " (" + e.getMessage() + "); send only commands that exist on both classpaths");
         }
     }
 

@@ -97,10 +97,11 @@ final class CommandRouter {
                 ? host.serverPorts()
                 : tcp.portsOf(process.node()).stream().filter(one -> one == request.port()).toList();
         if (ports.size() > 1) {
-            throw HookError.wrong("a command for an HTTP server", "names no port, and the application listens on "
+            throw HookError.wrong("a command for an HTTP server",
+                    "does not specify a port, and the application listens on "
                     + ports + "; put the port before the path, as in GET :8080/seats/7");
         } else if (ports.isEmpty()) {
-            retry(command, request.port() == 0 ? "an HTTP server" : "a server on the port " + request.port());
+            retry(command, request.port() == 0 ? "an HTTP server" : "a server on port " + request.port());
         } else {
             request.send(tcp.connectClient(process.node(), ports.get(0)), ports.get(0),
                     response -> reply(command.arrived(),
@@ -123,7 +124,7 @@ final class CommandRouter {
         if (port.faultFree() && port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS) {
             throw HookError.wrong("the command " + command.arrived().text(), "needs " + receiver + ", but "
                     + process.node().name() + " has none after a minute; correct the command, or send it to other"
-                    + " nodes (an HTTP request has a path that begins with a slash)");
+                    + " nodes (an HTTP request path must start with a slash)");
         }
         host.health.turnedAwayCommand();
         host.later("connection", RETRY_NANOS, () -> process.run(command.arrived().to(), () -> send(command, false)));

@@ -133,7 +133,7 @@ final class MainThread {
     private boolean excusesLostContact(Throwable thrown) {
         boolean excused = thrown instanceof Exception && node.host().hasLostContact() && host.health.hasYetToListen();
         if (excused) {
-            port.remark(new Remark(Remark.Topic.SOUGHT, "a failed start was blamed on a network fault (check the"
+            port.remark(new Remark(Remark.Topic.SOUGHT, "a startup failure was blamed on a network fault (check the"
                     + " recovery with Property.staysAvailable)"));
         }
         return excused;
@@ -152,7 +152,7 @@ final class MainThread {
         // An immediate exit is a mistake in the scenario. If time has passed, the process is a batch job that has done
         // its work.
         if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.spec.identicalNodes) {
-            throw HookError.wrong("the application on " + node.name(), "exited right away; start its actor system or a"
+            throw HookError.wrong("the application on " + node.name(), "exited immediately; start its actor system or a"
                     + " non-daemon thread" + recentOutput(port, "; "));
         }
         host.hasStarted(started);
@@ -220,14 +220,14 @@ final class MainThread {
         host.process().denyMissingPeers();
         if (!port.refusals().isEmpty()) {
             UncontrolledBehavior last = port.refusals().get(port.refusals().size() - 1);
-            port.uncontrolled(new UncontrolledBehavior(last.what() + ", which was blocked; then its start " + failure,
+            port.uncontrolled(new UncontrolledBehavior(last.what() + ", which was blocked; then its startup " + failure,
                     last.remedy(), thrown == null ? last.culprit() : thrown));
             throw new ProcessEnded();
         }
     }
 
     private String hook() {
-        return "the start of " + node.name();
+        return "startup of " + node.name();
     }
 
     static String recentOutput(Port port, String separator) {

@@ -145,8 +145,8 @@ final class ProcessHealth {
 
     private Optional<String> lostException() {
         return FutureCalls.lostIn(host.process()).filter(thrown -> !isObserved())
-                .map(thrown -> "it threw " + StableText.of((Object) thrown) + " in a future that nobody read, and"
-                        + " nothing shows that it works; handle that exception, or add a client or a property");
+                .map(thrown -> "it threw " + StableText.of((Object) thrown) + " in a future that was never read, and"
+                        + " there is no sign that it works; handle that exception, or add a client or a property");
     }
 
     private boolean isObserved() {
@@ -157,27 +157,27 @@ final class ProcessHealth {
         if (trouble != null) {
             boolean wasUp = trouble.afterFault && (trouble.listening || host.plugin.wasMember());
             return wasUp ? Optional.empty()
-                    : Optional.of("it " + trouble.words + " and ended; fix that error" + unlessHarmless());
+                    : Optional.of("it " + trouble.words + " and exited; fix that error" + unlessHarmless());
         }
         return getsCommands() && !tookCommand
-                ? Optional.of("it ended before it took a command; keep it running, or send it no commands")
+                ? Optional.of("it exited before receiving a command; keep it running, or do not send it commands")
                 : Optional.empty();
     }
 
     private Optional<String> problemOfRunning() {
         if (turnedAwayCommand && hasNoWayIn()) {
-            return Optional.of("it has no port and no actor for its commands; see where its main method waits");
+            return Optional.of("it has no port or actor to receive commands; check where its main method waits");
         } else if (host.plugin.wasMember()) {
             return Optional.empty();
         } else if (isLateToJoin() && hadTimeToJoin()) {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
                     + "; check its seed nodes and the name of its actor system");
         } else if (trouble == null && waitsForEver()) {
-            return Optional.of("its main method waits forever, and nothing shows that it works; see where it waits, or"
-                    + " add a client or a property");
+            return Optional.of("its main method waits forever, and there is no sign that it works; check where it"
+                    + " waits, or add a client or a property");
         }
         return trouble == null || trouble.afterFault || isObserved() ? Optional.empty()
-                : Optional.of("it " + trouble.words + " without a fault, and nothing shows that it works; fix that"
+                : Optional.of("it " + trouble.words + " without a fault, and there is no sign that it works; fix that"
                         + " error, or add a client or a property");
     }
 
@@ -197,7 +197,7 @@ final class ProcessHealth {
     }
 
     private String unlessHarmless() {
-        return fatal ? "" : ", or state with readyWhen when the application is up";
+        return fatal ? "" : ", or use readyWhen to specify when the application is up";
     }
 
     private boolean getsCommands() {

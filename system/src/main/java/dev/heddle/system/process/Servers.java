@@ -57,8 +57,8 @@ final class Servers {
         if (host.process().node().isServer() || areReady()) {
             start.run();
         } else if (world.faultFree() && world.nowNanos() - World.EPOCH_NANOS > PATIENCE_NANOS) {
-            throw HookError.wrong("the server " + starting.get(0), "accepts no clients after two minutes; check its"
-                    + " arguments and files" + MainThread.recentOutput(world.port(), "; "));
+            throw HookError.wrong("the server " + starting.get(0), "is still not accepting clients after two minutes;"
+                    + " check its arguments and files" + MainThread.recentOutput(world.port(), "; "));
         } else {
             host.later(TimerKind.MAIN.label(), POLL_NANOS, () -> whenReadyFor(host, start));
         }

@@ -49,7 +49,7 @@ final class StartRemarks {
     void reportTo(Port port) {
         lives.forEach((name, ofNode) -> remark(name, ofNode).ifPresent(port::remark));
         unobserved.forEach(node -> port.remark(new Remark(Remark.Topic.SOUGHT, "the work of " + node
-                + ", which ended without an error but may have given up early: no client and no property has checked"
+                + ", which ended without an error but may have given up early: no client or property checked"
                 + " its result (add a property for it)")));
     }
 
@@ -63,10 +63,10 @@ final class StartRemarks {
             return Optional.of(new Remark(Remark.Topic.CAME_UP, name, ""));
         } else if (failed.isEmpty() && lives.stream().anyMatch(life -> life.evidence == Evidence.KEPT_FROM_CLUSTER)) {
             return Optional.of(new Remark(Remark.Topic.HELD_BACK, name, "it did not join its cluster, perhaps because"
-                    + " of faults; run more executions, or hold faults back with readyWhen"));
+                    + " of faults; run more executions, or delay faults with readyWhen"));
         }
         Optional<String> problem = lives.isEmpty()
-                ? Optional.of("the execution ended before its main method began; make executions longer")
+                ? Optional.of("the execution ended before its main method started; make executions longer")
                 : failed.stream().findFirst().flatMap(Life::problem);
         return problem.map(clause -> new Remark(Remark.Topic.NOT_UP, name, clause));
     }

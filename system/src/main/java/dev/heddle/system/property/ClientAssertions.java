@@ -22,7 +22,7 @@ record ClientAssertions() implements Invariant {
 
     @Override
     public String needs() {
-        return "a session that runs to its end";
+        return "a session that runs to completion";
     }
 
     @Override
@@ -61,7 +61,7 @@ record ClientAssertions() implements Invariant {
         public Violation atEnd(Cluster cluster, boolean fair) {
             excess.keySet().stream().filter(client -> excess.get(client) > 0)
                     .forEach(client -> cluster.remark(new Remark(Remark.Topic.UNFINISHED, client,
-                            "most sessions of " + client + " did not end; add Property.repliesToEachCommand for an"
+                            "most sessions of " + client + " did not finish; add Property.repliesToEachCommand for an"
                                     + " explanation, or make executions longer")));
             return null;
         }

@@ -110,7 +110,7 @@ public final class ReadStates implements States {
     @Override
     public <S> S of(Service<S> service) {
         if (!(service instanceof Fake) && !scenario.spec.services.contains(service)) {
-            throw HookError.wrong("a property", "reads the service " + service + ", which is not a part of the"
+            throw HookError.wrong("a property", "reads the service " + service + ", which is not part of the"
                     + " scenario; pass it to uses(…), and keep it in a local variable, not in a static field");
         }
         // Recording the queries that build the state would only duplicate it.
@@ -207,7 +207,7 @@ public final class ReadStates implements States {
             });
         } catch (IllegalArgumentException e) {
             throw HookError.wrong("a property", "reads the " + state.getClass().getSimpleName() + " on " + node
-                    + ", which has another classpath and cannot be copied (" + e.getMessage()
+                    + ", which has a different classpath and cannot be copied (" + e.getMessage()
                     + "); only count such actors, or check the replies to clients");
         }
     }
@@ -299,7 +299,7 @@ public final class ReadStates implements States {
     private int index(NodeSpec<?> node) {
         int index = nodes.indexOf(node.name());
         if (index < 0) {
-            throw HookError.wrong("a property", "reads '" + node.name() + "', which is not a node of the scenario"
+            throw HookError.wrong("a property", "reads '" + node.name() + "', which is not a node in the scenario"
                     + " (nodes: " + String.join(", ", nodes) + "); add it to Scenario.of(…)");
         }
         return index;

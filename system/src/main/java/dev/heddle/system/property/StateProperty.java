@@ -32,7 +32,7 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
 
     @Override
     public String needs() {
-        return "a moment at which all nodes that it reads are up";
+        return "a state in which all the nodes it reads are up";
     }
 
     private final class PropertyMonitor implements Monitor {
@@ -64,7 +64,7 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
                 blockedSteps = states.metHandler || ofData ? blockedSteps + 1 : 0;
                 if (ofData && blockedSteps == 1) {
                     cluster.remark(new Remark(Remark.Topic.OBSTACLE, id,
-                            unread.getMessage() + "; correct the query, or the application"));
+                            unread.getMessage() + "; fix the query or the application"));
                 }
                 return null;
             }

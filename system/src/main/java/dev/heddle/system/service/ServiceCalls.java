@@ -40,7 +40,7 @@ public final class ServiceCalls implements ServiceContext {
     public void start(Service<?> service) {
         if (!started.contains(service)) {
             started.add(service);
-            Hooks.call("the start of the service " + service, () -> {
+            Hooks.call("startup of the service " + service, () -> {
                 service.start(this);
                 return null;
             });

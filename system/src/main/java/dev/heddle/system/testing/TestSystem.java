@@ -206,7 +206,7 @@ final class TestSystem implements TargetSystem {
             end(false);
         } else {
             Throwable where = whereMainWaits(
-                    "the test hangs: it still waits after " + PATIENCE_MINUTES + " minutes of simulated time");
+                    "the test hangs: it is still waiting after " + PATIENCE_MINUTES + " minutes of simulated time");
             progress.hangs(where);
             noteFailure(where);
             interrupted = true;
@@ -246,7 +246,7 @@ final class TestSystem implements TargetSystem {
 
     @Override
     public Message command(Endpoint client, Node node, String text, int operation) {
-        throw new IllegalArgumentException("unexpected command \"" + text + "\": tests take no commands");
+        throw new IllegalArgumentException("unexpected command \"" + text + "\": tests do not accept commands");
     }
 
     @Override

@@ -84,7 +84,7 @@ class CanaryTest {
                 at 2s end
                 """).toString();
         CliRun first = CliRun.withTestClasses("replay", schedule);
-        assertTrue((first.out() + first.err()).contains("tried to end the JVM"), first.toString());
+        assertTrue((first.out() + first.err()).contains("tried to exit the JVM"), first.toString());
         assertEquals(first, CliRun.withTestClasses("replay", schedule));
     }
 
@@ -121,8 +121,8 @@ class CanaryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "define      | false | dev.heddle.canary.Hooked.hooked threw",
-        "system      | false | the start of the actor system threw",
-        "props       | true  | the function of node ",
+        "system      | false | actor system startup threw",
+        "props       | true  | the factory for node ",
         "null-props  | true  | returned null",
         "view        | true  | the state of ",
         "next        | true  | Commands.next threw",

@@ -137,12 +137,12 @@ class ClusterTargetTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            akka.cluster.downing-provider-class=${PATH} | a schedule may read no variable
-            akka.cluster.downing-provider-class=${?PATH} | a schedule may read no variable
-            include file("FILE") | a schedule may read no file
-            akka.cluster{include url("file:FILE")} | a schedule may read no file
-            include "FILE" | a schedule may read no file
-            include classpath("reference.conf") | a schedule may read no file
+            akka.cluster.downing-provider-class=${PATH} | a schedule must not read variables
+            akka.cluster.downing-provider-class=${?PATH} | a schedule must not read variables
+            include file("FILE") | a schedule must not read files
+            akka.cluster{include url("file:FILE")} | a schedule must not read files
+            include "FILE" | a schedule must not read files
+            include classpath("reference.conf") | a schedule must not read files
             akka.log-config-on-start=on | cannot set akka.log-config-on-start
             akka.coordination.lease.kubernetes.namespace-path="FILE" | cannot set akka.coordination
             """)

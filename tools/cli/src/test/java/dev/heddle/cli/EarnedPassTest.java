@@ -30,16 +30,16 @@ class EarnedPassTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            terminatesItsSystem       | 2 | it logged "the key is missing" and ended
+            terminatesItsSystem       | 2 | it logged "the key is missing" and exited
             givesUpSilently           | 2 | app did not come up in 5 of 5 executions: it looked up the host db
             retriesForEver            | 2 | it looked up the host db
-            exitsOnAnotherThread      | 2 | the start of app called System.exit(3)
-            exitsInAFuture            | 2 | the start of app called System.exit(3)
+            exitsOnAnotherThread      | 2 | startup of app called System.exit(3)
+            exitsInAFuture            | 2 | startup of app called System.exit(3)
             printsItsError            | 2 | no space
             lingers                   | 2 | it logged "cannot bind" without a fault
-            failsInAFuture            | 2 | no key in a future that nobody read
-            failsInAnExecutor         | 2 | no key in a future that nobody read
-            failsInAForkJoinTask      | 2 | no key in a future that nobody read
+            failsInAFuture            | 2 | no key in a future that was never read
+            failsInAnExecutor         | 2 | no key in a future that was never read
+            failsInAForkJoinTask      | 2 | no key in a future that was never read
             waitsForEver              | 2 | its main method waits forever
             joinsAFailedForkJoinTask  | 0 | no violation
             handlesAFailedFuture      | 0 | no violation
@@ -53,11 +53,11 @@ class EarnedPassTest {
             exitsAfterItsWork         | 0 | no violation
             oneOfTwoHangs             | 2 | hung did not come up
             warnsOfARetry             | 0 | no violation
-            alwaysThrows              | 2 | the start of app threw
+            alwaysThrows              | 2 | startup of app threw
             servesDespiteAMissingPeer | 0 | no violation
             isReadyDespiteAnError     | 0 | no violation
             batchJob                  | 0 | not covered: the work of app, which ended without an error
-            printsItsUsage            | 0 | may have given up early: no client and no property has checked its result
+            printsItsUsage            | 0 | may have given up early: no client or property checked its result
             startsTheSecondTime       | 0 | no violation
             """)
     void theApplicationMustComeUp(String scenario, int exit, String words) {
@@ -66,7 +66,7 @@ class EarnedPassTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            failsInAScalaFuture        | 2 | no key in a future that nobody read
+            failsInAScalaFuture        | 2 | no key in a future that was never read
             handlesAFailedScalaFuture  | 0 | no violation
             recoversAFailedScalaFuture | 0 | no violation
             awaitsAFailedScalaFuture   | 0 | no violation
@@ -94,10 +94,10 @@ class EarnedPassTest {
             anyClass              | 10 | negative violated
             readBack              | 10 | acknowledged-commands-survive violated
             changedLater          |  0 | no violation
-            changedWithoutCopy    |  2 | which the application has changed since and cannot be copied
-            wrongClass            |  2 | polite never saw a reply of the class Tills.Refusal
-            guardedWrongClass     |  2 | polite never saw an actor of the class Tills.Refusal
-            guardedInTheEnd       |  2 | polite never saw an actor of the class Tills.Refusal
+            changedWithoutCopy    |  2 | which the application later modified and cannot be copied
+            wrongClass            |  2 | polite never saw a reply of type Tills.Refusal
+            guardedWrongClass     |  2 | polite never saw an actor of type Tills.Refusal
+            guardedInTheEnd       |  2 | polite never saw an actor of type Tills.Refusal
             absence               |  0 | no violation
             absenceWithoutAnswers |  2 | no-refusal never saw a reply
             unhandled             |  2 | the application handled none of
@@ -121,9 +121,9 @@ class EarnedPassTest {
             hidesADeadServer      | 10 | no server has accepted a connection
             getsErrorsWithTheJdk  | 10 | a session of shopper does not succeed in the end
             ignoresAnError        | 10 | its result is HttpReply[status=500
-            oneOfTwoHangs         |  2 | no session of the client payer reached a server and ran to its end
-            mostSessionsHang      |  2 | most sessions of shopper did not end
-            assertsInAFuture      |  2 | failed in a future that nobody read, at Shoppers.java
+            oneOfTwoHangs         |  2 | no session of the client payer reached a server and ran to completion
+            mostSessionsHang      |  2 | most sessions of shopper did not finish
+            assertsInAFuture      |  2 | failed in a future that was never read, at Shoppers.java
             closesItsPortEarly    | 10 | threw ConnectException
             expectsARedirect      |  0 | no violation
             thinksForLong         |  0 | no violation
@@ -137,7 +137,7 @@ class EarnedPassTest {
     @Test
     void aPassNamesAnAssertionThatMayBeLost() {
         expect("Shoppers#readsAnotherFailedFuture", "--executions 3", ExitCode.OK,
-                "not covered: an assertion of the client shopper that failed in a future");
+                "not covered: an assertion in the client shopper that failed in a future");
     }
 
     @Test

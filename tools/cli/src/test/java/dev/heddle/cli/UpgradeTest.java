@@ -94,8 +94,8 @@ class UpgradeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"readsActor, reads the Archive on a", "readsChangedAnswer, reads a reply of the class Receipt",
-        "sendsChangedCommand, does not fit the classes of the old version"})
+    @CsvSource({"readsActor, reads the Archive on a", "readsChangedAnswer, reads a reply of type Receipt",
+        "sendsChangedCommand, does not match the classes of the old version"})
     void anObjectThatCannotBeCopiedEndsTheSearch(String scenario, String message) {
         String text = fuzz(scenario, ExitCode.USAGE);
         assertTrue(text.contains(message), text);

@@ -39,7 +39,7 @@ public final class ActorAdvice {
     private static Activity activity(String action) {
         Activity activity = Activity.current();
         if (activity == null) {
-            throw HookError.wrong("the scenario", action + " from outside of a node; use clientsSend or receivesFirst");
+            throw HookError.wrong("the scenario", action + " from outside a node; use clientsSend or receivesFirst");
         }
         return activity;
     }

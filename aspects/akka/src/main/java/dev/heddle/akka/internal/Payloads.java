@@ -69,8 +69,8 @@ public final class Payloads {
 
     private static Object dereference(Unserialized reference) {
         if (reference.loader() != Payloads.class.getClassLoader()) {
-            throw SimulatedThread.current().refuse("read an event of another classpath from the in-memory journal,"
-                    + " which does not serialize",
+            throw SimulatedThread.current().refuse("read an event written by another version from the in-memory"
+                    + " journal, which does not serialize",
                     "set persistence.journal.inmem.test-serialization = on, or"
                             + " configure the application's real journal");
         }

@@ -141,8 +141,8 @@ public final class DatabaseCalls {
 
     /** Reports a request that the simulated database does not support, and returns the error that aborts the caller. */
     static Error unknown(String plugin, String request) {
-        return SimulatedThread.current().refuse("sent the simulated " + plugin + " a request that it does not know: "
-                + request, "use only the standard requests of Akka Persistence and its queries");
+        return SimulatedThread.current().refuse("sent the simulated " + plugin + " an unsupported request: "
+                + request, "use only the standard Akka Persistence requests and queries");
     }
 
     /** Removes the changes that a crashed node has not stored. */

@@ -100,7 +100,7 @@ final class SimulatedJournal extends AddressRef {
             for (PersistentRepr event : events(write)) {
                 if (entity(event.persistenceId()).events.containsKey(event.sequenceNr())) {
                     fail(batch, writes, new IllegalStateException("event " + event.sequenceNr() + " of "
-                            + event.persistenceId() + " exists already; another actor has written it"));
+                            + event.persistenceId() + " already exists; another actor wrote it"));
                     return;
                 }
             }

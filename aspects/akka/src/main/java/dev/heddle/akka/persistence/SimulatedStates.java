@@ -64,7 +64,7 @@ final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableS
             Entity entity = database.database().entity(persistenceId);
             if (revision != entity.revision + 1) {
                 throw new IllegalStateException("revision " + revision + " of " + persistenceId + " follows revision "
-                        + entity.revision + " in the database; another actor has written it");
+                        + entity.revision + " in the database; another actor wrote it");
             }
             entity.state = content.get();
             entity.revision = revision;

@@ -91,7 +91,7 @@ final class ActorCommandRouter {
         }
         if (path.isEmpty() && !running.isEmpty()) {
             throw HookError.wrong("the scenario", "sends commands to the guardian of a classic actor system, which"
-                    + " handles none; name the actor by its path, as in clientsSend(\"/user/shop\", …)");
+                    + " does not handle commands; specify the actor's path, as in clientsSend(\"/user/shop\", …)");
         }
         return null;
     }

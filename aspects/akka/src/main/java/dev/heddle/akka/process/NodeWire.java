@@ -70,7 +70,7 @@ final class NodeWire implements ProcessWire {
             wire = at(address);
             wire.early.addAll(kept);
         }
-        port.remark(new Remark(Remark.Topic.REPLACED, "the transport of remoting"));
+        port.remark(new Remark(Remark.Topic.REPLACED, "the remoting transport"));
         wire.settings = settings;
         wire.transport = new SimulatedTransport(system, (RemoteActorRefProvider) provider, wire);
         return wire.transport;

@@ -47,7 +47,7 @@ final class NodeActor {
     }
 
     private String hook() {
-        return "the function of node '" + node.name() + "'";
+        return "the factory for node '" + node.name() + "'";
     }
 
     private Object create() {

@@ -107,7 +107,7 @@ public final class SharedAdvice {
 
     /** Called before an actor system terminates. */
     public static void terminatesSystem() {
-        refuseIfCalledByNode("ended the actor system, which it shares with the other nodes under test",
+        refuseIfCalledByNode("terminated the actor system, which it shares with the other nodes under test",
                 "stop the node's actor with getContext().stop(getSelf())");
     }
 

@@ -68,7 +68,7 @@ public final class SharedSystem extends ScenarioSystem {
     }
 
     private ActorSystemImpl newSystem() {
-        String what = "the start of the actor system";
+        String what = "actor system startup";
         try {
             return (ActorSystemImpl) jvm.background().call(null,
                     () -> Hooks.call(what, () -> PersistentActors.prepare(ActorSystem.create(NAME, config, loader))));

@@ -84,7 +84,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     private Cancellable repeat(
             long delayNanos, long periodNanos, boolean fixedRate, TimerJob job, ExecutionContext executor) {
         if (periodNanos <= 0) {
-            throw new IllegalArgumentException("the period of a timer must be positive, was " + periodNanos + " ns");
+            throw new IllegalArgumentException("the timer period must be positive, was " + periodNanos + " ns");
         }
         AkkaTimer.Plan plan = plan(job, executor);
         if (plan == null) {

@@ -58,15 +58,16 @@ final class EmptyCluster {
     private static Config parse(String text) {
         Config config = ConfigFactory.parseString(text, ConfigParseOptions.defaults().setIncluder(new NoIncludes()));
         if (!config.isResolved()) {
-            throw new IllegalArgumentException("the option 'config' has a substitution, but a schedule may read no"
-                    + " variable; write the value instead");
+            throw new IllegalArgumentException("the option 'config' has a substitution, but a schedule must not read"
+                    + " variables; inline the value instead");
         }
         config.entrySet().stream().map(Map.Entry::getKey).sorted()
                 .filter(path -> !path.startsWith(AKKA + ".")
                         || !ClusterPaths.accepts(path.substring(AKKA.length() + 1)))
                 .findFirst().ifPresent(path -> {
                     throw new IllegalArgumentException("the option 'config' cannot set " + path + "; keep only the"
-                            + " settings of " + String.join(", ", ClusterPaths.SECTIONS) + " that name no file");
+                            + " settings of " + String.join(", ", ClusterPaths.SECTIONS)
+                            + " that do not refer to files");
                 });
         return config;
     }
@@ -85,8 +86,8 @@ final class EmptyCluster {
 
         @Override
         public ConfigObject include(ConfigIncludeContext context, String name) {
-            throw new IllegalArgumentException("the option 'config' includes '" + name + "', but a schedule may read"
-                    + " no file; write the settings instead");
+            throw new IllegalArgumentException("the option 'config' includes '" + name + "', but a schedule must not"
+                    + " read files; inline the settings instead");
         }
 
         @Override

@@ -202,10 +202,10 @@ class CommandTextTest {
         assertRefused("Any.value: Any.value: Thread" + advice, new Any(new Any(Thread.currentThread())));
         assertRefused("CommandTextTest$1Local" + advice, new Local());
         assertRefused("Any.value: Shop$Refusal" + advice, new Any(new Shop.Refusal()));
-        assertRefused("Any.value: int[] cannot be found by its name; declare the field with this type, "
+        assertRefused("Any.value: int[] cannot be found by name; declare the field with this type, "
                 + "or add the class to the scenario's commands", new Any(new int[0]));
         assertRefused("Shouted[word=\"a!\"] would be read as Shouted[word=\"a!!\"]; "
-                + "its class must store the arguments of its constructor unchanged", new Shouted("a"));
+                + "its class must store its constructor arguments unchanged", new Shouted("a"));
         assertRefused("Any contains itself; use a command without cycles", new Any(endless));
     }
 

@@ -50,7 +50,7 @@ class CommandClassesTest {
 
     private static void assertRefused(Commands commands, String text) {
         String message = assertThrows(IllegalArgumentException.class, () -> read(commands, text)).getMessage();
-        assertTrue(message.contains("is not among the classes of the scenario's commands"), message);
+        assertTrue(message.contains("is not one of the scenario's command classes"), message);
         assertFalse(RAN.get());
     }
 

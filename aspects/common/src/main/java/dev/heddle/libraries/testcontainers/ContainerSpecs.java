@@ -38,7 +38,7 @@ final class ContainerSpecs {
 
     private static SortedMap<Integer, Integer> ports(CreateContainerCmd command) {
         if ("host".equals(command.getHostConfig().getNetworkMode())) {
-            DockerStub.refuse("started a container in the network mode host");
+            DockerStub.refuse("started a container in host network mode");
         }
         SortedMap<Integer, Integer> ports = new TreeMap<>();
         Ports published = command.getHostConfig().getPortBindings();

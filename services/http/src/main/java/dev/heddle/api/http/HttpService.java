@@ -44,8 +44,8 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
         this.url = URI.create(url);
         this.handler = handler;
         if (this.url.getHost() == null || handler != null && !url.matches("https?://.*")) {
-            throw new IllegalArgumentException("invalid URL of a simulated service: '" + url
-                    + "'; write it like http://payments:8080 or https://api.example.com");
+            throw new IllegalArgumentException("invalid URL for a simulated service: '" + url
+                    + "'; expected a URL like http://payments:8080 or https://api.example.com");
         }
     }
 

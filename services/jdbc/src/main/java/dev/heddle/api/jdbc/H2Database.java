@@ -113,7 +113,7 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
      */
     public List<List<Object>> rows(String query) {
         if (connection == null) {
-            throw HookError.wrong(toString(), "is not a part of the scenario; add it with Scenario.uses");
+            throw HookError.wrong(toString(), "is not part of the scenario; add it with Scenario.uses");
         }
         return ReadStates.queried(Clause.of("the result of %s", query), H2Server.rows(connection, query));
     }

@@ -87,7 +87,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
         Matcher parts = ADDRESS.matcher(text.strip());
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    "invalid broker address: '" + text + "'; write a host name and a port, as in kafka:9092");
+                    "invalid broker address: '" + text + "'; expected a host name and port, as in kafka:9092");
         }
         return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
     }
@@ -184,7 +184,8 @@ public final class Kafka implements Service<Map<String, List<String>>> {
             public void execute(Object command, Consumer<Object> reply) {
                 Object full = command instanceof Produce plain ? new Produce.WithHeaders(plain, Map.of()) : command;
                 if (!(full instanceof Produce.WithHeaders produce)) {
-                    throw HookError.wrong("the command " + command, "is sent to Kafka, which takes only Produce");
+                    throw HookError.wrong("the command " + command,
+                            "is sent to Kafka, which accepts only Produce commands");
                 }
                 brokers.produce(index, produce, reply);
             }
@@ -223,13 +224,13 @@ public final class Kafka implements Service<Map<String, List<String>>> {
         try {
             return (KafkaBrokers) type.getConstructor(KafkaBrokers.Layout.class).newInstance(layout);
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw HookError.threw("the start of Kafka", e, "use the jars of Kafka " + VERSION);
+            throw HookError.threw("Kafka startup", e, "use the Kafka " + VERSION + " jars");
         }
     }
 
     KafkaBrokers running() {
         if (brokers == null) {
-            throw HookError.wrong("Kafka", "is read outside of a property, or is not a part of the scenario; add it"
+            throw HookError.wrong("Kafka", "is read outside of a property, or is not part of the scenario; add it"
                     + " with Scenario.uses");
         }
         return brokers;

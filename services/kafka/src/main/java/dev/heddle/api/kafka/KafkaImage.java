@@ -73,9 +73,9 @@ final class KafkaImage implements ContainerImage {
         } else if (container.spec().ports().keySet().stream().filter(port -> port != ZOOKEEPER_PORT).count() > 1) {
             throw container.unsupported("the ports " + container.spec().ports().keySet(), "expose only one port");
         } else if (!container.spec().files().isEmpty()) {
-            throw container.unsupported("the file " + container.spec().files().firstKey(), "configure it by withEnv");
+            throw container.unsupported("the file " + container.spec().files().firstKey(), "configure it via withEnv");
         } else if (!command.isEmpty() && !command.endsWith("/testcontainers_start.sh")) {
-            throw container.unsupported("the command '" + command + "'", "configure it by withEnv");
+            throw container.unsupported("the command '" + command + "'", "configure it via withEnv");
         }
     }
 
@@ -84,7 +84,7 @@ final class KafkaImage implements ContainerImage {
             // The first use downloads Kafka, which must not count as a hanging test.
             return SimulatedJvm.outside(() -> Watchdog.excusing(() -> Kafka.withOwnJar(Kafka.fromMaven())));
         } catch (IllegalArgumentException e) {
-            throw Carrier.refusal("started a Kafka container, whose jars are missing", e.getMessage());
+            throw Carrier.refusal("started a Kafka container, but the Kafka jars are missing", e.getMessage());
         }
     }
 }

@@ -64,7 +64,8 @@ public final class Processing {
                 requireComparable(id, done);
                 return Optional.of(Clause.of("%s was acknowledged, but never processed", record.clause()));
             } else if (!seen.add(id)) {
-                ((ReadStates) states).notCovered(topic + " has equal records, of which only one had to be processed");
+                ((ReadStates) states).notCovered(topic
+                        + " has identical records, only one of which had to be processed");
             }
         }
         return Optional.empty();
@@ -73,7 +74,7 @@ public final class Processing {
     private void requireComparable(Object id, Set<?> done) {
         boolean plain = id instanceof String || id instanceof Number;
         if (plain && !done.isEmpty() && done.stream().noneMatch(one -> one == null || id.getClass().isInstance(one))) {
-            throw HookError.wrong("processing(\"" + topic + "\", …)", "returns objects of the class "
+            throw HookError.wrong("processing(\"" + topic + "\", …)", "returns objects of type "
                     + done.iterator().next().getClass().getSimpleName() + ", but records are identified by a "
                     + id.getClass().getSimpleName() + "; convert the records with identifiedBy(…)");
         }

@@ -38,7 +38,7 @@ final class RecordCheck {
 
         @Override
         public String needs() {
-            return "records of its topic that the application has handled; check the topic's name and the values";
+            return "records in its topic that the application has handled; check the topic's name and the values";
         }
     }
 

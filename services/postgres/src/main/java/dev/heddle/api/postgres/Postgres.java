@@ -87,7 +87,7 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
      */
     public Postgres setting(String name, String value) {
         if (DatabaseSetup.isFixed(name)) {
-            throw new IllegalArgumentException("Heddle has to control PostgreSQL's setting " + name + "; remove it");
+            throw new IllegalArgumentException("Heddle must control the PostgreSQL setting " + name + "; remove it");
         }
         setup = setup.withSetting(name, value);
         return this;
@@ -142,7 +142,7 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
     private PostgresServer running() {
         if (server == null) {
             throw HookError.wrong("PostgreSQL",
-                    "is read outside of a property, or is not a part of the scenario; add it"
+                    "is read outside of a property, or is not part of the scenario; add it"
                             + " with Scenario.uses");
         }
         return server;
