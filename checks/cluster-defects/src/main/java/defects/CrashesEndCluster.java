@@ -17,7 +17,8 @@ public final class CrashesEndCluster {
         if (arguments.length == 0) {
             LoopbackCluster.report("a healthy majority has shut down", () -> run(cluster));
         } else {
-            // A node that is going to crash. It also exits if the first JVM exits, which closes its input.
+            // Run one of the nodes that will crash. It also exits when the parent JVM exits and its standard input
+            // closes.
             try {
                 cluster.start(Integer.parseInt(arguments[0]), 1);
                 System.in.read();

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A scenario whose nodes are top-level actors of one actor system. Created by {@link Scenario#of}. */
 public final class ActorScenario extends ScenarioBuilder<ActorScenario> {
-    /** A property that can be checked if the nodes are actors. Every {@link Property} qualifies. */
+    /** A property for scenarios whose nodes are actors. Every {@link Property} qualifies. */
     public interface ActorProperty {}
 
     ActorScenario(List<? extends NodeSpec<?>> nodes) {
@@ -31,7 +31,7 @@ public final class ActorScenario extends ScenarioBuilder<ActorScenario> {
         return checkOnRequest(Arrays.copyOf(properties, properties.length, Property[].class));
     }
 
-    // Scala finds overloads ambiguous unless the same class declares them.
+    // Scala treats the overloads as ambiguous unless they are declared in the same class.
 
     @Override
     public ActorScenario check(Property... properties) {

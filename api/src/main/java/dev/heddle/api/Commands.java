@@ -6,7 +6,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that clients send. Each command is a string in schedules and a message when sent to an actor. */
+/**
+ * The commands that clients send. Each command is stored as a string in schedules and sent to an actor as a message.
+ */
 public interface Commands {
     /** A function that creates a command, for {@link Scenario#clientsSend}. */
     @FunctionalInterface

@@ -2,7 +2,10 @@ package dev.heddle.api;
 
 import java.util.Locale;
 
-/** A kind of event whose frequency {@link Scenario#weight} sets. docs/faults.md and docs/network.md describe them. */
+/**
+ * A kind of event whose frequency is set with {@link Scenario#weight}. docs/faults.md and docs/network.md describe
+ * them.
+ */
 public enum EventKind {
     // Steps without a fault
     DELIVER, TIMER, TASK, NEXT, HOLD, COMMAND, SPLIT_WRITE, JOIN_WRITES, CHUNK_RESPONSE, LOSE_DATAGRAM,
@@ -17,7 +20,7 @@ public enum EventKind {
     SERVICE, FAIL_CALL, CUT_OFF_REPLY, CLOSE_ON_REUSE, SLOW_SERVICE, TRICKLE_REPLY, TOO_MANY_CONNECTIONS, ERROR_BEFORE,
     ERROR_AFTER;
 
-    /** Returns the name on the command line, such as {@code roll-back}. */
+    /** Returns the command-line name, such as {@code roll-back}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -16,14 +16,14 @@ public enum Fault {
     CRASH,
     /** Several nodes crash at the same moment. Needs {@link #CRASH}. */
     OUTAGE,
-    /** A node is asked to shut down, as by {@code SIGTERM}, and restarts. Needs processes. */
+    /** A node is asked to shut down, as if by {@code SIGTERM}, and restarts. Needs processes. */
     SHUTDOWN,
     /**
      * The nodes restart with a new version one after another, and sometimes roll back to the old one, unless
      * {@code weight(EventKind.ROLL_BACK, 0)} is set. {@link ProcessScenario#upgradesFrom} enables this fault.
      */
     UPGRADE,
-    /** A node does nothing for up to a minute, as in a long garbage collection. Needs simulated time. */
+    /** A node freezes for up to a minute, as in a long garbage collection. Needs simulated time. */
     PAUSE,
     /** The system starts without some nodes, which are added later. */
     SCALE_OUT,
@@ -39,7 +39,7 @@ public enum Fault {
     DROP,
     /** One message arrives twice, as on the {@code udp} network. */
     DUPLICATE,
-    /** One message is changed; see {@link Scenario#corruptions}. */
+    /** One message is corrupted; see {@link Scenario#corruptions}. */
     CORRUPT,
     /** An actor throws an exception instead of handling a message. */
     EXCEPTION,
@@ -78,7 +78,7 @@ public enum Fault {
         return Stream.of(values()).filter(one -> common.contains(Faults.named(one.toString()))).toArray(Fault[]::new);
     }
 
-    /** Returns the name on the command line, such as {@code scale-out}. */
+    /** Returns the command-line name, such as {@code scale-out}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

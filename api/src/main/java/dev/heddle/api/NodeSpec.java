@@ -11,7 +11,7 @@ public interface NodeSpec<S> {
     String name();
 
     /**
-     * Returns the node with one of its actors as the receiver of commands, to pass to {@link Scenario#clientsSend}.
+     * Returns a command receiver for one of this node's actors, to pass to {@link Scenario#clientsSend}.
      *
      * @param path the path below the node's top-level actor, such as {@code worker} or {@code carts/cart-1}; for
      *     a process, the full path of an actor, such as {@code /user/shop}

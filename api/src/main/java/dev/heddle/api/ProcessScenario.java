@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** A scenario whose nodes are processes. Created by {@link Scenario#processes} and {@code Actors.cluster}. */
 public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
-    /** A property that can be checked if the nodes are processes. Every {@link Property} qualifies. */
+    /** A property for scenarios whose nodes are processes. Every {@link Property} qualifies. */
     public interface ProcessProperty {}
 
     ProcessScenario(List<? extends NodeSpec<?>> nodes) {
@@ -119,7 +119,7 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
         return checkOnRequest(Arrays.copyOf(properties, properties.length, Property[].class));
     }
 
-    // Scala finds overloads ambiguous unless the same class declares them.
+    // Scala treats the overloads as ambiguous unless they are declared in the same class.
 
     @Override
     public ProcessScenario check(Property... properties) {

@@ -70,7 +70,7 @@ public final class ProcessSpec implements NodeSpec<Object> {
         return with(own -> own.old = Objects.requireNonNull(old, "old"));
     }
 
-    /** Returns a service's node under an unused name. Any other process is returned unchanged. */
+    /** Returns a renamed copy if this is a service node whose name is taken, and otherwise this process. */
     ProcessSpec distinctFrom(List<String> taken) {
         String free = name;
         for (int number = 2; settings.service != null && taken.contains(free); number++) {

@@ -63,7 +63,7 @@ public final class Program {
         return new Sources(jars, artifacts, beforeScenario);
     }
 
-    /** The sources of a classpath. Either the jars or the artifacts are empty. */
+    /** The sources of a classpath. They are either jars or artifacts, never both. */
     @Experimental
     public record Sources(String jars, List<String> artifacts, boolean beforeScenario) {}
 }

@@ -22,7 +22,7 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
     enum BuiltIn {
         NO_UNCAUGHT_EXCEPTION, NO_DEADLOCK, NO_DATA_RACE, NO_CHANGED_MESSAGE, ONE_SINGLETON, ONE_ENTITY;
 
-        /** Returns the name on the command line, such as {@code no-deadlock}. */
+        /** Returns the command-line name, such as {@code no-deadlock}. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -96,8 +96,8 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
 
     /**
      * Returns {@code no-leaks}: commands leave no actors, threads, timers, connections or pending messages behind.
-     * Resources that existed before the first command do not count, and those that one step creates, such as a pool's
-     * threads, count as one.
+     * Resources that existed before the first command do not count, and those created in a single step, such as a
+     * pool's threads, count as one.
      *
      * @param within the time the system needs to clean up, which must exceed its timeouts
      * @param allowed the number of resources that one node may keep per source location, such as one actor per customer
@@ -139,7 +139,7 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
     /** The {@code linearizability} property. Each method changes this object and returns it. */
     interface Linearizable extends Property {
         /**
-         * Declares the replies that are not the result of their command. They are not passed to the model.
+         * Declares the replies that do not carry a command's result. They are not passed to the model.
          *
          * @param refusal matches replies indicating that the command had no effect
          * @param unknown matches replies that leave the outcome unknown, such as a timeout

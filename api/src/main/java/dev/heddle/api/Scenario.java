@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * A system to test: its nodes, the commands of its clients, and the properties that must hold.
+ * A system to test: its nodes, its client commands, and the properties that must hold.
  *
  * <p>Define a scenario in a method that takes either no parameters or a {@link Setup}:
  *
@@ -30,8 +30,8 @@ import java.util.stream.IntStream;
  * <p>Nodes are either {@linkplain ProcessScenario processes} or, as here, {@linkplain ActorScenario actors}. This
  * interface declares the methods that both kinds share. All times are in simulated time.
  *
- * <p>As in every builder in this API, each method changes this object and returns it. An invalid value ends the search
- * with a message that names it. Node names and property ids must be unique.
+ * <p>As in every builder in this API, each method changes this object and returns it. An invalid value aborts the
+ * search and is named in the error message. Node names and property ids must be unique.
  */
 public sealed interface Scenario permits ScenarioBuilder {
     /**
@@ -43,12 +43,12 @@ public sealed interface Scenario permits ScenarioBuilder {
         return IntStream.rangeClosed(1, count).mapToObj(node).toList();
     }
 
-    /** Creates a scenario of actors, which start in this order. */
+    /** Creates a scenario from these actors, which start in the given order. */
     static ActorScenario of(NodeSpec.Actor<?>... nodes) {
         return new ActorScenario(Arrays.asList(nodes));
     }
 
-    /** Creates a scenario of the actors in these lists, which start in this order. */
+    /** Creates a scenario from the actors in these lists, which start in this order. */
     @SafeVarargs
     @SuppressWarnings("varargs")
     static ActorScenario of(List<? extends NodeSpec.Actor<?>> nodes, List<? extends NodeSpec.Actor<?>>... more) {
@@ -65,17 +65,17 @@ public sealed interface Scenario permits ScenarioBuilder {
         return scenario;
     }
 
-    /** Creates a scenario of processes that start differently, for example with different roles. */
+    /** Creates a scenario whose processes start differently, for example with different roles. */
     static ProcessScenario processes(int size, ApplicationMain.OfNode main) {
         return processes(nodes(size, i -> process("n" + i, arguments -> main.run(i))));
     }
 
-    /** Creates a scenario of processes that each have their own name, main method and settings. */
+    /** Creates a scenario whose processes each have their own name, main method and settings. */
     static ProcessScenario processes(ProcessSpec... processes) {
         return new ProcessScenario(Arrays.asList(processes));
     }
 
-    /** Creates a scenario of the processes in these lists, which start in this order. */
+    /** Creates a scenario from the processes in these lists, which start in this order. */
     @SafeVarargs
     @SuppressWarnings("varargs")
     static ProcessScenario processes(List<ProcessSpec> processes, List<ProcessSpec>... more) {
@@ -121,8 +121,8 @@ public sealed interface Scenario permits ScenarioBuilder {
      * Lets clients send commands to a node. Each command is created by one of these functions, chosen with equal
      * probability.
      *
-     * @param messages each returns a message: a string, an enum constant, a record, a case class, or another object
-     *     whose fields make up its value
+     * @param messages each returns a message: a string, an enum constant, a record, a case class, or another value
+     *     object
      */
     Scenario clientsSend(NodeSpec<?> node, Commands.Generator... messages);
 
@@ -150,7 +150,7 @@ public sealed interface Scenario permits ScenarioBuilder {
      */
     Scenario commandClasses(Class<?>... classes);
 
-    /** Sets commands with a custom text format. The search aborts if the scenario also defines other commands. */
+    /** Defines commands with a custom text format. The search aborts if the scenario also defines other commands. */
     Scenario commands(Commands value);
 
     /**
@@ -169,7 +169,7 @@ public sealed interface Scenario permits ScenarioBuilder {
 
     /**
      * Holds back commands and faults until a condition first becomes true, such as the election of a leader.
-     * The limits of an execution count from that moment. An execution ends if the condition is still false after ten
+     * Execution limits are measured from that moment. An execution ends if the condition is still false after ten
      * minutes of simulated time. If this method is called more than once, all conditions must hold at the same time.
      */
     Scenario readyWhen(Predicate<States> condition);
@@ -184,7 +184,7 @@ public sealed interface Scenario permits ScenarioBuilder {
 
     /**
      * Sets the number of rounds in an execution, for a system that is expensive to start. Each round has new commands
-     * and faults, within {@link #runsFor} and {@link #maxCommands}. Then faults stop, the system recovers, and the
+     * and faults, limited by {@link #runsFor} and {@link #maxCommands}. Then faults stop, the system recovers, and the
      * properties with a deadline are checked. The next round continues with the same nodes and data, and properties
      * keep their monitor states. The default is 3 with a {@link #server} such as Kafka, and otherwise 1. Needs
      * simulated time.

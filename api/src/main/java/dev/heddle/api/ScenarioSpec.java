@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The description that a {@link Scenario} collects. It is public only so that Heddle can read it; scenarios do not use
+ * The settings collected by a {@link Scenario}. It is public only so that Heddle can read it; scenarios do not use
  * it. A field is null if the scenario has not set it.
  */
 @Experimental
@@ -76,7 +76,7 @@ public final class ScenarioSpec {
         return ((ScenarioBuilder<?>) scenario).spec;
     }
 
-    /** Calls a scenario method, and adds the fakes that it creates to the description of its scenario. */
+    /** Calls a scenario method, and adds the fakes that it creates to the resulting spec. */
     public static ScenarioSpec ofMethod(Supplier<Scenario> method) {
         Fake.CREATED.set(new ArrayList<>());
         try {
@@ -149,7 +149,7 @@ public final class ScenarioSpec {
         return all;
     }
 
-    /** Returns the length of a recovery phase, or throws if it is negative or too long. */
+    /** Validates and returns the length of a recovery phase. Throws if it is negative or too long. */
     static Duration deadline(String name, Duration length) {
         if (length.isNegative() || length.toMillis() > Integer.MAX_VALUE) {
             throw new IllegalArgumentException(name + " must be between 0 and 2^31 ms, was " + length);

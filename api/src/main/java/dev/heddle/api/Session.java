@@ -40,6 +40,8 @@ public interface Session extends RandomSource {
      */
     <T> T call(Object request, Callable<T> code) throws Exception;
 
-    /** Runs a step up to eight times. The minimizer removes the iterations that a failure does not need. */
+    /**
+     * Runs a step up to eight times. The minimizer removes the iterations that are not needed to reproduce a failure.
+     */
     void repeat(Step step) throws Exception;
 }

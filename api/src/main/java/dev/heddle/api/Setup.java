@@ -60,7 +60,7 @@ public interface Setup {
 
     /**
      * Declares an option whose values are the constants of an enum, in lower case. If the user gives the option without
-     * a value, it is the constant {@code ON}.
+     * a value, the result is the constant {@code ON}.
      *
      * @param otherwise the value if the user does not set one
      * @throws IllegalArgumentException if the user's value matches none of the constants

@@ -17,7 +17,7 @@ final class ApplicationThreads {
     private final SimulatedProcess process;
     private final SimulatedJvm jvm;
     private final List<SimulatedThread> started = new ArrayList<>();
-    /** The thread of {@link #startMain}, or null. */
+    /** The thread started by {@link #startMain}, or null. */
     private SimulatedThread main;
     private int liveCount;
     private int peakCount;

@@ -25,7 +25,7 @@ public final class Carrier {
     final Thread thread;
     /** The simulation that the thread was first seen in. */
     final SimulatedJvm home;
-    /** The simulation, or null while the thread behaves like any other. */
+    /** The simulation, or null while the thread is running outside it. */
     SimulatedJvm jvm;
     /** The simulated thread whose code is running, or null while the thread is observing. */
     SimulatedThread running;
@@ -38,7 +38,7 @@ public final class Carrier {
     /** The initializer that the thread is running for one process, or null. */
     Initialization initialization;
 
-    /** The process whose files an observer has asked to see, or null. */
+    /** The process whose files an observer is accessing, or null. */
     SimulatedProcess visited;
 
     private record Entry(Carrier carrier, Entry next) {}
@@ -117,7 +117,8 @@ public final class Carrier {
     public static ApplicationLog log() {
         Carrier carrier = current();
         if (carrier != null && (carrier.initializers > 0 || carrier.process().isKilled())) {
-            // The initializer belongs to no execution, and a killed container only unwinds, so the lines are dropped.
+            // Discard the output: the initializer is not part of any execution, and a killed container is only
+            // unwinding its stacks.
             return new ApplicationLog();
         }
         return carrier == null || carrier.running == null ? null : carrier.jvm.port.log();

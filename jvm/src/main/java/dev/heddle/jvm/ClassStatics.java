@@ -36,9 +36,12 @@ final class ClassStatics {
     /** The state for a class that is first used outside of a simulation. */
     private static final StaticState OUTSIDE = new StaticState();
 
-    /** The constants of an enum that each process constructs; otherwise empty. */
+    /** The enum constants, if each process constructs them separately; otherwise empty. */
     final List<Object> constants;
-    /** True if the fields belong to a {@linkplain SimulatedJvm#shareDatabase shared database}, if there is one. */
+    /**
+     * True if all processes share these fields when the scenario has a {@linkplain SimulatedJvm#shareDatabase shared
+     * database}.
+     */
     final boolean isOfDatabase;
 
     private final Class<?> type;

@@ -18,7 +18,8 @@ final class CommonPool extends ForkJoinPool {
 
     CommonPool(SimulatedProcess process) {
         super(PARALLELISM, pool -> newThread(pool, process), null, false);
-        // The superclass has taken a pool number, but the real common pool does not use one up.
+        // Give back the pool number that the superclass constructor took, because the real common pool does not consume
+        // one.
         process.statics.giveBack("ForkJoinPool");
         this.process = process;
         plain = new Pool(process, new Pool.Kind(NAME, PARALLELISM, true));

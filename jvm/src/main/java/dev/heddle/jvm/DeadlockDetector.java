@@ -127,7 +127,7 @@ final class DeadlockDetector {
         return jvm.suspended.stream().filter(inPool).filter(SimulatedThread::waitsForever).toList();
     }
 
-    /** Reports a pool if it is stuck now, and none of its threads has run {@link #STUCK_NANOS} later. */
+    /** Reports a pool if it is stuck now, and none of its threads runs within the next {@link #STUCK_NANOS}. */
     private void watch(SimulatedProcess process, Clause pool, Supplier<List<SimulatedThread>> stuck) {
         List<SimulatedThread> threads = stuck.get();
         if (!threads.isEmpty() && threads.stream().anyMatch(thread -> thread.watchedAt != thread.suspensions)) {
@@ -172,8 +172,8 @@ final class DeadlockDetector {
         }
 
         /**
-         * Reports the pool, or waits again if a reply may still come. A fault can delay a reply indefinitely, and
-         * so can asynchronous time while anything is pending.
+         * Reports the pool, or waits again if a reply may still come. A fault can delay a reply indefinitely, and so
+         * can the asynchronous timing model while anything is pending.
          */
         @Override
         protected void perform() {

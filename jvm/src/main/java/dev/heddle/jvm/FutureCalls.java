@@ -37,7 +37,9 @@ public final class FutureCalls {
         return Optional.ofNullable(process.futures.read ? null : process.futures.first);
     }
 
-    /** Returns true if a future has caught such an exception, and Heddle cannot tell whether the process saw it. */
+    /**
+     * Returns true if a future has caught a reportable exception, and Heddle cannot tell whether the process saw it.
+     */
     public static boolean mayHaveLost(SimulatedProcess process) {
         return process.futures.read;
     }

@@ -23,7 +23,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
 
-/** The methods that rewritten code calls at instructions other than calls. */
+/** The methods that rewritten code invokes at bytecode instructions other than method calls. */
 public final class Instructions {
     /** The loaders of classes whose shared initializers failed. */
     private static final Set<ClassLoader> BROKEN_LOADERS = Collections.synchronizedSet(
@@ -180,7 +180,7 @@ public final class Instructions {
         }
     }
 
-    /** Called at a source location that shows whether a waiting loop has advanced. */
+    /** Called at a source location that shows whether a busy-wait loop has made progress. */
     public static void pass(int location) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {

@@ -69,8 +69,7 @@ public final class Pool implements Executor {
     /**
      * Adds a job, which gets a free thread or waits for one.
      *
-     * @param first true to put the job ahead of all waiting jobs, so that it gets the thread that it is about to
-     *     release
+     * @param first true to put the job ahead of all waiting jobs, so that it keeps its current thread
      */
     public void add(Job job, boolean first) {
         job.pool = this;

@@ -21,7 +21,9 @@ final class RealThread implements ExecutionThreads.Waiter {
     private static final long GROUP = TERMINATED == null ? 0 : Memory.offset(Thread.class, "group");
 
     private static final long OWNER = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
-    /** The owner of the locks that idle workers hold. The next worker on the same real thread must not own them. */
+    /**
+     * A placeholder owner for locks held by idle workers. The next worker on the same real thread must not own them.
+     */
     private static final Thread IDLE_WORKER = new Thread(null, null, "an idle pool thread", 0, false);
 
     private final SimulatedThread simulated;

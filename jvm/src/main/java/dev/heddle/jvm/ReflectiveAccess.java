@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The interceptions that redirect reflection, handles and {@code Unsafe} to the cells of {@linkplain Variable
+ * The interceptors that redirect reflection, handles and {@code Unsafe} to the cells of {@linkplain Variable
  * variables}.
  */
 public final class ReflectiveAccess {

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  * The data race detector, which also preempts running code at memory operations.
  *
  * <p>A race needs a witness: one thread is preempted just before its access, while another reaches a conflicting
- * access. Nothing can order the two, so this class need not know how a library synchronizes (Sen, PLDI 2008).
+ * access. No synchronization can order these two accesses, so this class need not know how a library synchronizes (Sen,
+ * PLDI 2008).
  */
 final class SharedAccesses {
     /**
@@ -78,7 +79,10 @@ final class SharedAccesses {
         }
     }
 
-    /** Called before a thread uses a field or an element, which belongs to a {@linkplain NearMisses variable}. */
+    /**
+     * Called before a thread accesses a field or an element, which is tracked as part of a {@linkplain NearMisses
+     * variable}.
+     */
     void access(SimulatedThread thread, Access access, String variable, boolean writes, String location) {
         if (isWatched(thread)) {
             if (jvm.isPreempted()) {

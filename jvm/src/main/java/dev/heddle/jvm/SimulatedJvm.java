@@ -112,7 +112,7 @@ public final class SimulatedJvm {
         }
     }
 
-    /** Runs code without a result {@link #outside} of any simulation. */
+    /** Runs a {@code Runnable} {@link #outside} of any simulation. */
     public static void runOutside(Runnable code) {
         outside(() -> {
             code.run();
@@ -249,7 +249,7 @@ public final class SimulatedJvm {
         }
     }
 
-    /** Runs code without a result as an observer. */
+    /** Runs a {@code Runnable} as an observer. */
     public void runObserving(Runnable code) {
         observe(() -> {
             code.run();

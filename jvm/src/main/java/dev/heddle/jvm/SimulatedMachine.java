@@ -19,7 +19,7 @@ public final class SimulatedMachine {
     /** The number of processors per machine. */
     public static final int PROCESSORS = 4;
 
-    /** The age of the application's own files at the start of an execution. */
+    /** The age of the application's installed files at the start of an execution. */
     private static final long INSTALLED_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final SimulatedJvm jvm;

@@ -139,12 +139,15 @@ public final class SimulatedProcess {
         onKill.forEach(Runnable::run);
     }
 
-    /** Adds an action to {@link #kill}, to clean up what would otherwise last until the node crashes. */
+    /**
+     * Registers an action that {@link #kill} runs to release resources that would otherwise last until the node
+     * crashes.
+     */
     public void onKill(Runnable action) {
         onKill.add(action);
     }
 
-    /** Returns the endpoint for work that belongs to no actor and to no thread other than the main thread. */
+    /** Returns the endpoint for work that runs on the main thread, or does not belong to any actor or thread. */
     public Endpoint endpoint() {
         return isContainer() ? endpoint("main") : node.endpoint();
     }
@@ -275,7 +278,7 @@ public final class SimulatedProcess {
 
     /**
      * Called when the running code has tried to reach a peer that is not in the simulation, such as a real
-     * database. A node that is still starting may turn out to be that peer, so the attempt of a process that {@link
+     * database. A node that is still starting may turn out to be that peer, so an attempt by a process that {@link
      * #runsAlone} is {@linkplain Carrier#deny blocked} only after some time, and only if no fault has happened.
      *
      * @param action the attempt, such as "connected to db:5432"

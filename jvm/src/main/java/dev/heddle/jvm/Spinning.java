@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The busy-wait detector. It charges a thread simulated time for loop iterations, so that a loop which waits
- * for the clock or for another thread ends by itself. The charges are at most ten times what the operations take on a
- * real machine, apart from the first pauses of {@link #giveWay}.
+ * for the clock or for another thread eventually terminates. The charges are at most ten times what the operations take
+ * on a real machine, apart from the first pauses of {@link #giveWay}.
  */
 final class Spinning {
     /** The cost of an operation that may be polling for a change, and the cost of reading a clock. */
@@ -21,19 +21,19 @@ final class Spinning {
     /** The cost of {@link Thread#start}. */
     private static final int START_NANOS = 1_000;
 
-    /** The charge at which a thread first pauses, and the pause of a thread that yields. */
+    /** The accumulated cost at which a thread first pauses, and the pause length for a thread that yields. */
     private static final long FIRST_PAUSE_NANOS = 500_000;
     private static final long GIVE_WAY_NANOS = 100_000;
 
-    /** The shortest pause of threads that hand work to each other. */
+    /** The shortest pause for threads that hand work to each other. */
     private static final long HANDOFF_NANOS = 1_000;
-    /** A handoff pause grows by its length divided by this number whenever no work arrives during it. */
+    /** If no work arrives during a handoff pause, the next pause is longer by 1/N, where N is this number. */
     private static final int HANDOFF_GROWTH = 16;
-    /** The number of source locations above which a loop counts as working rather than waiting. */
+    /** A loop that passes more source locations than this counts as working rather than waiting. */
     private static final int LONGEST_WAITING_LOOP = 10;
-    /** The number of source locations after a pause within which a loop reacts to a change. */
+    /** The number of source locations recorded right after a pause, to detect whether the loop reacted to a change. */
     private static final int REACTION = 32;
-    /** A pause lasts the time waited so far divided by this number, so a long wait needs few steps. */
+    /** The ratio of the time waited so far to the next pause. Pauses keep growing, so a long wait needs few steps. */
     private static final int PRECISION = 100;
     private static final long LONGEST_PAUSE_NANOS = 100_000_000;
 
@@ -57,7 +57,7 @@ final class Spinning {
     private int samples;
     private int repeats;
 
-    /** The charges since the last pause, and the sum at which the next pause is due. */
+    /** The cost accumulated since the last pause, and the threshold at which the next pause is due. */
     private long owedNanos;
     private long dueNanos = FIRST_PAUSE_NANOS;
 
@@ -190,8 +190,8 @@ final class Spinning {
     }
 
     /**
-     * Samples the stack, and returns true if the thread has stopped reaching new locations. Other long work, such as
-     * Spring's startup, must not pause, because its poll count depends on what the JDK has cached.
+     * Samples the stack, and returns true if the thread has stopped reaching new locations. Other long-running work,
+     * such as Spring's startup, must not pause, because its poll count depends on what the JDK has cached.
      */
     private boolean isInLoop() {
         if (samples == MAX_SAMPLES) {

@@ -18,14 +18,14 @@ import java.util.function.Supplier;
  * and thread names.
  */
 public final class StaticState {
-    /** The state after the scenario was defined, or null for that state itself. */
+    /** The state after the scenario was defined, or null if this is that state. */
     final StaticState defined;
     final Map<ClassStatics, Initialization> classes = new HashMap<>();
     /** The identity hashes of the application's objects. */
     final IdentityHashes.Sequence hashes = new IdentityHashes.Sequence();
     /**
-     * The identity hashes that observers and the background process ask for. They are separate, so that they do not
-     * change {@link #hashes}.
+     * The identity hashes that observers and the background process ask for. A separate sequence keeps them from
+     * affecting {@link #hashes}.
      */
     final IdentityHashes.Sequence otherHashes = new IdentityHashes.Sequence();
     /** True if several nodes use this state. */
@@ -152,7 +152,8 @@ public final class StaticState {
         Thread runner;
         Throwable failure;
         /**
-         * True if the initializer has read a clock, a property, random bits or other static state, or started a thread.
+         * True if the initializer has read a clock, a system property, random bits or other static state, or started a
+         * thread.
          */
         boolean dependsOnProcess;
         private final IdentityHashes.Sequence hashes = new IdentityHashes.Sequence();
@@ -171,7 +172,10 @@ public final class StaticState {
             return Mix64.mix(state.seed() + nameHash, ++draws);
         }
 
-        /** Returns an identity hash that is the same in every process, so that the class may still be a constant. */
+        /**
+         * Returns an identity hash that is the same in every process, so that the class's static values can still be
+         * treated as constants.
+         */
         long nextHash(String className) {
             return hashes.next(className, 0) + nameHash;
         }

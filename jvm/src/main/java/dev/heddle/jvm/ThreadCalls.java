@@ -40,8 +40,8 @@ public final class ThreadCalls {
     }
 
     /**
-     * Returns true for JDK and engine threads, and for those of an observer's parallel stream. The JDK HTTP client's
-     * thread belongs to its node.
+     * Returns true for JDK and engine threads, and for threads that run an observer's parallel stream. The JDK HTTP
+     * client's thread belongs to its node.
      */
     private static boolean isService(Thread thread) {
         return thread.getClass().getName().matches("jdk\\.internal\\.(?!net\\.).*") || SimulatedThread.current() == null

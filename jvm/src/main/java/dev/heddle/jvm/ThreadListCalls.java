@@ -135,8 +135,8 @@ public final class ThreadListCalls {
     }
 
     /**
-     * Reports CPU time and allocated bytes as unknown. The real values would differ between runs, and belong to other
-     * threads.
+     * Reports CPU time and allocated bytes as unknown. The real values would differ between runs and would belong to
+     * other threads.
      */
     @Intercept.Body({BEAN + "getThreadCpuTime?", BEAN + "getThreadUserTime?", BEAN + "getThreadAllocatedBytes?"})
     public static long usage(Object bean, long id) {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** The primitives behind all waiting: park, wait, sleep and yield. */
 public final class WaitCalls {
-    /** The real time that a thread waits for a JDK lock held by a thread outside its simulation. */
+    /** The wall-clock time that a thread waits for a JDK lock held by a thread outside its simulation. */
     private static final long FOREIGN_NANOS = 50_000;
     private static final Supplier<Map<Thread, StackTraceElement[]>> ALL_STACKS = Thread::getAllStackTraces;
 
@@ -59,7 +59,7 @@ public final class WaitCalls {
         }
         Thread owner = RealThread.ownerOf(thread.blocker);
         if (owner == null) {
-            // A lock may be free while the first thread in its queue has not had its turn.
+            // A lock may be free because the first thread in its queue has not run yet.
             SimulatedThread first =
                     SimulatedThread.on(((AbstractQueuedSynchronizer) thread.blocker).getFirstQueuedThread());
             return first == null || first == thread || first.process.jvm != thread.process.jvm;
@@ -69,8 +69,8 @@ public final class WaitCalls {
     }
 
     /**
-     * Returns true if a simulation has a suspended lookup in a map bin, which does not record its readers. This
-     * method has no lambda, because linking one writes to a JDK map, which may be the map in question.
+     * Returns true if a simulated thread is suspended during a lookup in a map bin; bins do not record their readers.
+     * This method avoids lambdas, because linking one writes to a JDK map, which may be the map in question.
      */
     private static boolean hasReaderOfMap(SimulatedJvm jvm, Class<?> bin) {
         for (var stack : SimulatedJvm.outside(ALL_STACKS).entrySet()) {

@@ -56,7 +56,7 @@ final class Checksum {
         second.update(bytes, 0, length);
     }
 
-    /** Adds a number. All other parts are followed by their length, so that the checksum depends on where parts end. */
+    /** Adds a number. All other inputs are followed by their length, so that their boundaries affect the checksum. */
     Checksum add(long number) {
         for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
             first.update((int) (number >> shift));

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The checksums of what the weaver finds when it looks up classes on a classpath. Thread-safe.
+ * The checksums of the classes that the weaver looks up on a classpath. Thread-safe.
  *
  * <p>The fingerprint of a class is the checksum of the whole jar or directory that holds it. This avoids reading any
  * class, and also covers the {@linkplain Scopes scope} of the class, which depends on the other classes in its jar.

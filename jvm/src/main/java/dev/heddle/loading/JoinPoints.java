@@ -15,7 +15,7 @@ import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The locations where the aspects apply, as their {@link Advises} annotations list them. */
+/** The locations where the aspects apply, as listed in their {@link Advises} annotations. */
 final class JoinPoints {
     private static final Set<String> COUNTERS =
             Set.of(AtomicInteger.class.descriptorString(), AtomicLong.class.descriptorString());
@@ -89,7 +89,7 @@ final class JoinPoints {
     }
 
     /**
-     * Checks that all advice for the libraries on a classpath applies.
+     * Checks that every piece of advice applies to its library on a classpath.
      *
      * @param woven returns the woven bytes of a class by internal name
      * @throws LoadingException if any advice does not apply

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An actor library that can be under test. Pekko has the same classes as Akka, in different packages. */
+/** An actor library that Heddle supports. Pekko has the same classes as Akka, in different packages. */
 enum Library {
     AKKA("Akka", "akka/", "2.6.", "2.6.0 to 2.6.21", "2.6.21"),
     PEKKO("Pekko", "org/apache/pekko/", "1.", "1.0.3 to 1.7.1", "1.7.1");
@@ -37,8 +37,8 @@ enum Library {
     }
 
     /**
-     * Returns the library of a classpath, or null if there is none. If the classpath has both libraries, returns the
-     * library whose part of Heddle's API is on the classpath.
+     * Returns the actor library on a classpath, or null if there is none. If the classpath has both libraries, returns
+     * the one whose Heddle API classes are also present.
      *
      * @throws LoadingException if the version is not supported, or the choice is unclear
      */
@@ -123,7 +123,7 @@ enum Library {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the full name of a class in the library's part of the API. */
+    /** Returns the full name of a class in Heddle's API for this library. */
     String api(String simpleName) {
         return "dev.heddle.api." + id() + "." + simpleName;
     }

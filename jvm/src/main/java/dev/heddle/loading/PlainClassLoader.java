@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A loader that loads a classpath as a normal JVM would, without any rewriting. Of Heddle's classes, only those
- * that run the test frameworks link to the classpath.
+ * A loader that loads a classpath as a normal JVM would, without any rewriting. The only Heddle classes that link
+ * against the classpath are those that run the test frameworks.
  */
 public final class PlainClassLoader extends URLClassLoader {
     static {

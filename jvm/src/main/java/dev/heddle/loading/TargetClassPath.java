@@ -133,7 +133,9 @@ public final class TargetClassPath implements AutoCloseable {
         return Library.on(entries) == Library.PEKKO;
     }
 
-    /** Sets the listener for a notice that is issued once, before a new classpath is woven, which takes seconds. */
+    /**
+     * Sets the listener for the one-time notice that a new classpath is about to be woven, which takes several seconds.
+     */
     public static void beforeWeaving(Consumer<String> notes) {
         TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new classpath; later runs start faster"));
     }

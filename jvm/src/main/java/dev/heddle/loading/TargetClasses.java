@@ -30,7 +30,7 @@ final class TargetClasses {
      */
     record Definition(ClassPathEntry source, byte[] bytes) {}
 
-    /** One class from each jar, other than the adapter, whose code weaves or is called by woven classes. */
+    /** One class from each jar that does the weaving or is called by woven classes, excluding the adapter. */
     private static final List<Class<?>> WEAVING_CODE =
             List.of(TargetClasses.class, Agent.class, ClassNode.class, SpecialCase.class);
     /** The checksums of Heddle's own jars and directories, which are computed once per process. */

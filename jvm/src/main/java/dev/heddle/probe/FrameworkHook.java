@@ -144,7 +144,7 @@ enum FrameworkHook {
             topLevel = topLevel == null && name != null && !name.contains("$") ? name : topLevel;
         }
         if (outer == null && topLevel != null && !topLevel.equals(inner)) {
-            // A nested class that a test class inherits runs only as part of that class.
+            // A nested class that a test class inherits runs only as part of the inheriting class.
             if (runs) {
                 tests.add(null, topLevel, SelectedTests.UNNAMED, true);
             }

@@ -11,8 +11,8 @@ final class Budget {
     private static final int RESERVED_PART = 4;
 
     /**
-     * A replay is charged only for steps between FREE_STEPS and MAX_STEPS, so short replays are free, and a few long
-     * ones fit the budget.
+     * A replay is charged only for steps between FREE_STEPS and MAX_STEPS, so short replays are free, and the budget
+     * always covers a few long ones.
      */
     private static final long FREE_STEPS = 20_000;
     private static final long MAX_STEPS = 100_000;

@@ -30,9 +30,7 @@ final class Descent {
     private Execution current;
     private long replays;
 
-    /**
-     * @param otherViolations the first execution with each other violation that occurred, keyed by failure signature
-     */
+    /** @param otherViolations the first execution for each additional violation found, keyed by failure signature */
     record Result(Execution execution, Map<String, Execution> otherViolations) {}
 
     /** Returns a search that may use the whole budget. */
@@ -71,7 +69,9 @@ final class Descent {
         return new Result(current, otherViolations);
     }
 
-    /** Returns true if the pass found a smaller execution. The pass ends at the first one that is not new. */
+    /**
+     * Returns true if the pass found a smaller execution. The pass ends early if that execution has been seen before.
+     */
     private boolean apply(Pass pass, Rng order, Predicate<Execution> isNew) {
         Execution before = current;
         Proposals proposals = pass.propose(current, order);
@@ -115,13 +115,13 @@ final class Descent {
     }
 
     /**
-     * Changes and shrinks the execution repeatedly, and continues from every result that is not longer.
+     * Mutates and shrinks the execution repeatedly, and continues from every result that has not grown.
      *
      * @param seen the executions that need not be shrunk again
      */
     Result walk(Plan plan, Rng rng, SeenExecutions seen) {
         seen.add(current);
-        // Candidates that were tried before cost no replay, so the number of changes needs a limit as well.
+        // Candidates that were tried before are not replayed, so the number of mutations needs a limit as well.
         for (long changes = 0; changes < maxReplays && !isOver(); changes++) {
             Execution before = current;
             Execution changed = run(plan.mutation().mutate(current, rng));
@@ -137,7 +137,7 @@ final class Descent {
         return new Result(current, otherViolations);
     }
 
-    /** Returns true if all removals of a single event were tried, and none of them shows the violation. */
+    /** Returns true if all single-event removals were tried, and none of them reproduces the violation. */
     boolean isOneMinimal(Pass singles) {
         Proposals removals = singles.propose(current, null);
         Candidate removal = removals.next();
@@ -147,7 +147,7 @@ final class Descent {
         return removal == null;
     }
 
-    /** Returns the execution of a candidate if it shows the expected violation, else null. */
+    /** Returns the execution of a candidate if it reproduces the expected violation, otherwise null. */
     private Execution run(Candidate candidate) {
         if (results.containsKey(candidate)) {
             return results.get(candidate);
@@ -163,7 +163,7 @@ final class Descent {
         return execution;
     }
 
-    /** Returns the execution if it shows the expected violation, else null. Records other violations. */
+    /** Returns the execution if it reproduces the expected violation, otherwise null. Records other violations. */
     private Execution wanted(Supplier<Execution> run) {
         replays++;
         budget.countReplay();

@@ -28,7 +28,8 @@ public final class EventShape {
 
     /**
      * Returns an event's contribution to {@link Size}: 1 for most events, and 2 for a boot, which is both a delivery
-     * and external. A final event, such as the start of a recovery phase, costs 1 extra, to favor explicit steps.
+     * and an external event. A final event, such as the start of a recovery phase, costs 1 extra, to favor explicit
+     * steps.
      */
     public static int weight(Event event) {
         int weight = (event instanceof Event.Delivery ? 1 : 0) + (external(event) ? 1 : 0);

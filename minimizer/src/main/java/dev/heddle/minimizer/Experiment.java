@@ -20,7 +20,7 @@ public interface Experiment extends AutoCloseable {
     }
 
     /**
-     * Runs a new random execution, as a search for violations does, up to the first violation.
+     * Runs a new random execution, as the fuzzer does, up to the first violation.
      *
      * @param header the target, and the seed of all random choices
      * @param number the execution's index for that seed

@@ -9,7 +9,7 @@ import java.util.List;
  * @param execution the smallest execution
  * @param replays the number of candidates that were replayed
  * @param oneMinimal true if no single event, and no fault together with the event that ends it, can be removed
- * @param others one execution for each other violation that occurred
+ * @param others one execution for each additional violation found
  */
 public record Minimized(
         Execution start,

@@ -37,12 +37,15 @@ public final class Minimizer {
     private static final long STEPS_PER_REPLAY = 5_000;
 
     /**
-     * The number of random attempts at finding each alternative execution. A long result raises this by {@link
-     * Size#effort}.
+     * The number of random attempts at finding each alternative execution. For long executions, this is multiplied by
+     * {@link Size#effort}.
      */
     private static final int USUAL_ATTEMPTS = 64;
     private static final int MAX_EFFORT = 16;
-    /** The smallest cluster to search. In a smaller one, any failure loses the majority and may explain a violation. */
+    /**
+     * The smallest cluster to search. In a smaller one, any node failure breaks the quorum, which alone may cause a
+     * violation.
+     */
     private static final int MIN_CLUSTER = 3;
 
     private final Supplier<? extends Experiment> experiments;
@@ -77,7 +80,7 @@ public final class Minimizer {
     /**
      * Minimizes a schedule. If the time limit is reached, the result is not replayed again; the caller must verify it.
      *
-     * @throws UnreliableException if the schedule does not show the violation every time
+     * @throws UnreliableException if the schedule does not reproduce the violation every time
      * @throws UncontrolledException if the target's behavior is uncontrolled in the schedule or in the result
      */
     public Minimized run(Schedule schedule) {
@@ -92,7 +95,7 @@ public final class Minimizer {
             boolean brief = options.brief() || Budget.cost(start) > 0;
             result = tidy(workers, plan, brief ? shrunk.get(0) : explore(workers, plan, shrunk));
         }
-        // Confirming starts the target twice, which takes seconds for a cluster.
+        // Confirming the result starts the target twice, which takes seconds for a cluster.
         if (budget.ending() != Ending.TIME) {
             confirm(result);
         }
@@ -100,7 +103,7 @@ public final class Minimizer {
                 oneMinimal, budget.ending(), workers.otherViolations());
     }
 
-    /** Stops minimization shortly, keeping the smallest execution so far. Any thread may call this. */
+    /** Asks the minimizer to stop, keeping the smallest execution so far. Any thread may call this. */
     public void stop() {
         budget.stop();
     }

@@ -11,7 +11,7 @@ package dev.heddle.minimizer;
  * @param timeNanos minimization ends after this time, with the smallest execution so far
  */
 public record MinimizerOptions(int jobs, long replays, boolean afresh, boolean brief, long timeNanos) {
-    /** The budget of a long search: a few seconds for the bundled targets. More replays rarely help. */
+    /** The budget for a long search: a few seconds for the bundled targets. More replays rarely help. */
     public static final long LONG_REPLAYS = 6_000;
     /** The budget for a search when the user is waiting for the explanation. */
     public static final long QUICK_REPLAYS = 600;

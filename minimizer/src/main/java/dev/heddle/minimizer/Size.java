@@ -32,7 +32,7 @@ public final class Size {
             .thenComparingLong(e -> occurrences(e.events()))
             .thenComparing(e -> text(e.events()));
 
-    /** The length of an execution that takes the usual effort to improve. */
+    /** The execution length that corresponds to an effort of 1. */
     private static final double USUAL_LENGTH = 25;
 
     private Size() {}

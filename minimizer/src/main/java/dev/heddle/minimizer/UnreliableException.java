@@ -1,6 +1,6 @@
 package dev.heddle.minimizer;
 
-/** Thrown if a schedule does not show its violation every time. */
+/** Thrown if a schedule does not reproduce its violation every time. */
 public final class UnreliableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public final class UnreliableException extends RuntimeException {
         this.absent = absent;
     }
 
-    /** Returns the exception for a schedule whose replays do not show the expected violation. */
+    /** Returns the exception for a schedule whose replays do not reproduce the expected violation. */
     static UnreliableException absent(String message) {
         return new UnreliableException(message, true);
     }

@@ -56,7 +56,7 @@ final class WorkerPool implements AutoCloseable {
         return results;
     }
 
-    /** Returns the first execution with each other violation that the searches encountered. */
+    /** Returns the first execution for each additional violation that the searches encountered. */
     List<Execution> otherViolations() {
         return List.copyOf(otherViolations.values());
     }

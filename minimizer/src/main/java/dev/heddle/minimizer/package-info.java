@@ -1,5 +1,5 @@
 /**
  * Schedule minimization. {@link dev.heddle.minimizer.Minimizer} replays the candidates that each {@link
- * dev.heddle.minimizer.Pass} proposes, and keeps those that show the same violation in a smaller execution.
+ * dev.heddle.minimizer.Pass} proposes, and keeps those that reproduce the same violation in a smaller execution.
  */
 package dev.heddle.minimizer;

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param members the names of the servers that are members when the cluster starts for the first time
  * @param features the features beyond Figure 2
  * @param timing the timeouts and intervals
- * @param rules the algorithm's decisions
+ * @param rules the algorithm's decision rules
  */
 public record RaftSetup(String self, List<String> servers, List<String> members, RaftFeatures features,
         RaftTiming timing, Rules rules) {

@@ -61,13 +61,13 @@ public record RaftState(
         return next == null ? leader : next;
     }
 
-    /** Returns a follower in a newer term, without a vote or a known leader. */
+    /** Returns the state of a follower in a newer term, without a vote or a known leader. */
     RaftState inTerm(long term, Votes none) {
         return new RaftState(term, null, log, commitIndex, lastApplied, Role.FOLLOWER, null, none, 0, progress,
                 extensions.withLeadership(Leadership.NONE));
     }
 
-    /** Returns a follower of this leader in the current term. */
+    /** Returns the state of a follower of this leader in the current term. */
     RaftState following(String leader, String votedFor, Votes none) {
         if (role == Role.FOLLOWER && Objects.equals(leader, this.leader) && Objects.equals(votedFor, this.votedFor)) {
             return this;
@@ -76,19 +76,19 @@ public record RaftState(
                 Role.FOLLOWER, leader, none, 0, progress, extensions.withLeadership(Leadership.NONE));
     }
 
-    /** Returns a server that is asking for pre-votes (thesis §9.6). */
+    /** Returns the state of a server that is asking for pre-votes (thesis §9.6). */
     RaftState preCandidate(Votes ownVote, long unanswered) {
         return new RaftState(currentTerm, votedFor, log, commitIndex, lastApplied,
                 Role.PRE_CANDIDATE, null, ownVote, unanswered, progress, extensions);
     }
 
-    /** Returns a candidate in the next term that has voted for itself. */
+    /** Returns the state of a candidate in the next term that has voted for itself. */
     RaftState candidate(String self, Votes ownVote, long unanswered) {
         return new RaftState(currentTerm + 1, self, log, commitIndex, lastApplied,
                 Role.CANDIDATE, null, ownVote, unanswered, progress, extensions);
     }
 
-    /** Returns the leader of the current term, before its progress is initialized. */
+    /** Returns the state of a newly elected leader, before its progress is initialized. */
     RaftState leading(String self, Votes none) {
         return new RaftState(currentTerm, votedFor, log, commitIndex, lastApplied,
                 Role.LEADER, self, none, 0, progress, extensions);

@@ -75,7 +75,7 @@ final class ServerPositions {
         return last.voters;
     }
 
-    /** Returns the other members of a membership, as a bit mask. */
+    /** Returns all members except this server, as a bit mask. */
     long peers(Membership membership) {
         return voters(membership).all() & ~bit(selfPosition);
     }

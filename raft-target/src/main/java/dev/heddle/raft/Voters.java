@@ -30,8 +30,8 @@ record Voters(long current, long next) {
     }
 
     /**
-     * Returns the highest index that a majority has reached; during a change, both majorities. {@code indexes} has
-     * one index per server, by position.
+     * Returns the highest index that a majority has reached; during a change, both majorities must have reached it.
+     * {@code indexes} has one index per server, by position.
      */
     long reached(long[] indexes, Rules rules) {
         if (next == 0 && Long.bitCount(current) == indexes.length) {

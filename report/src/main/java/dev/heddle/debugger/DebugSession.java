@@ -363,7 +363,10 @@ public final class DebugSession {
         return new Schedule(header.withViolation(violation == null ? "" : violation.shape()), events);
     }
 
-    /** Returns the origin of the schedules that this session saves. At a minimum, the user chose where they end. */
+    /**
+     * Returns the origin of the schedules that this session saves. Even without edits, the user has chosen where they
+     * end.
+     */
     public ScheduleOrigin origin() {
         return origin;
     }

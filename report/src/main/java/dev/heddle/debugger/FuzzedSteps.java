@@ -4,7 +4,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.world.World;
 
-/** The steps that the debugger leaves to a fuzzer, up to a maximum number. */
+/** The steps that the debugger lets a fuzzer choose, up to a limit. */
 final class FuzzedSteps implements Strategy {
     private final Strategy fuzzer;
     private int left;

@@ -49,7 +49,7 @@ final class TimedDebugStrategy implements DebugStrategy {
 
     @Override
     public Action choose(World world) {
-        // Recovery phase steps between two rounds are chosen elsewhere, and count as well.
+        // Recovery phase steps between two rounds are chosen elsewhere, but must be counted too.
         firstStep = firstStep < 0 ? world.history().steps() : firstStep;
         long steps = world.history().steps() - firstStep;
         Action action = steps >= range.fuzzFrom && !world.recoveryPhase().begun() ? fuzzed.choose(world) : null;

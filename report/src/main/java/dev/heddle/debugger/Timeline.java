@@ -62,7 +62,7 @@ public record Timeline(List<StepRecord> steps, List<TimelineEntry> script, Outco
         return steps.subList(0, upTo).stream().filter(StepRecord::chosen).map(StepRecord::scheduled).toList();
     }
 
-    /** Returns the step number of the n-th executed schedule event, or 0 if there are fewer. */
+    /** Returns the step number of the n-th executed schedule event, or 0 if fewer than n were executed. */
     int stepChosen(int n) {
         int seen = 0;
         for (int step = 1; step <= steps.size(); step++) {

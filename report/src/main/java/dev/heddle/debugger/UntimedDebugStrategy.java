@@ -24,7 +24,7 @@ final class UntimedDebugStrategy implements DebugStrategy {
     private String hindrance;
 
     /**
-     * @param fuzzer the strategy that chooses after the exact events, or null
+     * @param fuzzer the strategy that takes over after the strictly replayed events, or null
      * @param fuzzSteps the maximum number of steps that it chooses
      */
     UntimedDebugStrategy(List<Event> exact, Strategy fuzzer, int fuzzSteps, List<Event> rest) {

@@ -15,7 +15,7 @@ final class Clipping {
         this.longest = longest;
     }
 
-    /** Returns a limit at which strings of these lengths fit the total size budget. */
+    /** Returns a per-string limit that keeps strings of these lengths within the total size budget. */
     static Clipping fitting(Collection<Integer> lengths) {
         long total = lengths.stream().mapToLong(length -> Math.min(length, LONGEST)).sum();
         return new Clipping(

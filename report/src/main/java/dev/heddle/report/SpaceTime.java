@@ -112,7 +112,7 @@ public final class SpaceTime {
         }
     }
 
-    /** Returns the lane of the node that ran; failing that, of the client or node that the event names. */
+    /** Returns the lane of the node that ran, or else the lane of the client or node that the event names. */
     private String lane(StepRecord step) {
         Event event = step.event();
         if (step.node() != null) {

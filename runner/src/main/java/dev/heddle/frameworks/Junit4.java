@@ -148,7 +148,7 @@ final class Junit4 implements TestFramework {
             if (status == null) {
                 tests(test).forEach(one -> progress.finished(name(one, selection), Status.SKIPPED, null));
             } else if (status == Status.PASSED) {
-                // MUnit starts a test before it ignores it.
+                // MUnit reports a test as started before reporting it as ignored.
                 status = Status.SKIPPED;
             }
         }

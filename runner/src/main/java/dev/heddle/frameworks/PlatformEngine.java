@@ -66,8 +66,8 @@ final class PlatformEngine implements TestFramework {
                     all.add(new PlatformEngine(engine, requests));
                 }
             } catch (ServiceConfigurationError e) {
-                // Heddle's engine, and those on Heddle's classpath, implement the interface as loaded by another class
-                // loader.
+                // Heddle's engine, and those on Heddle's classpath, implement another class loader's copy of the
+                // interface.
                 if (!String.valueOf(e.getMessage()).contains("not a subtype")) {
                     throw e;
                 }

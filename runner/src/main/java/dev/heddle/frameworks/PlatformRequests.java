@@ -87,7 +87,10 @@ final class PlatformRequests {
         }
     }
 
-    /** Returns a store for the whole request, a token that is never cancelled, or a source of output directories. */
+    /**
+     * Returns an argument of the given type: a request-scoped store, a disabled cancellation token, or an output
+     * directory provider.
+     */
     private Object argument(Class<?> type) throws ReflectiveOperationException {
         if (type.getSimpleName().equals("NamespacedHierarchicalStore")) {
             Constructor<?> withParent = type.getConstructor(type);

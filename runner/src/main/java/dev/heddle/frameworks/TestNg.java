@@ -91,7 +91,10 @@ final class TestNg implements TestFramework {
                             .anyMatch(pattern -> Stream.of(other.getGroups()).anyMatch(one -> one.matches(pattern)));
         }
 
-        /** Returns true if a pattern matches a method. Its class may differ, because a subclass may override it. */
+        /**
+         * Returns true if a pattern matches a method. The class need not match, because a subclass may override the
+         * method.
+         */
         private static boolean names(String pattern, ITestNGMethod method) {
             return pattern.endsWith("." + method.getMethodName())
                     || (method.getRealClass().getName() + "." + method.getMethodName()).matches(pattern);

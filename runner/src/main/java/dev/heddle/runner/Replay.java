@@ -47,7 +47,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             Schedule executed,
             int differing,
             Caveats caveats) {
-        /** Returns the result for a target that did something uncontrolled before anything was recorded. */
+        /** Returns the result for a target that showed uncontrolled behavior before anything was recorded. */
         public static Result rejected(Outcome.Unsupported outcome, long deliveries) {
             return new Result(outcome, List.of(), deliveries, null, null, 0, new Caveats(Set.of()));
         }

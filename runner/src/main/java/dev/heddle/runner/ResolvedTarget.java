@@ -121,7 +121,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         }
     }
 
-    /** Returns an instance on another network. */
+    /** Returns a target instance that uses the given kind of network. */
     public Target on(NetworkKind network) {
         return create(source.factory(), header.withNetwork(network));
     }

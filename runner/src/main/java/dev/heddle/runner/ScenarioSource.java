@@ -40,7 +40,7 @@ public final class ScenarioSource implements TargetSource {
         factory = load(scenario, classPath);
     }
 
-    /** Reloads a class's only scenario from the class's jar or directory and with the bundled Akka. */
+    /** Reloads a class's only scenario from the class's jar or directory, using the bundled Akka. */
     public static ScenarioSource of(Class<?> scenario) {
         URL location = scenario.getProtectionDomain().getCodeSource().getLocation();
         return new ScenarioSource(scenario.getName(), List.of(Path.of(URI.create(location.toString()))));

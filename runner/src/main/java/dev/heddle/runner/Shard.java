@@ -25,8 +25,8 @@ public record Shard(int number, int of) {
     }
 
     /**
-     * Returns the names that belong to this shard: every N-th in sorted order. The first name decides where counting
-     * begins, so that the first shard does not get the only class of each small module.
+     * Returns the names that belong to this shard: every N-th in sorted order. The first name's hash sets the starting
+     * offset, so that single-class modules do not all go to the first shard.
      */
     public List<String> select(List<String> names) {
         List<String> sorted = names.stream().sorted().toList();

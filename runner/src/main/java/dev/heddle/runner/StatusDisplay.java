@@ -20,7 +20,7 @@ public class StatusDisplay implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Returns a status that is not shown. */
+    /** Returns a display that shows nothing. */
     public static StatusDisplay hidden() {
         return new StatusDisplay(() -> 0);
     }

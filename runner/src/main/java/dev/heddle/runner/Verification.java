@@ -18,7 +18,7 @@ public record Verification(Status status, String output) {
         CONFIRMED,
         /** The replay diverged, or did not reproduce the recorded violation. */
         DIVERGED,
-        /** The target did something in the replay that cannot be controlled. */
+        /** The target showed uncontrolled behavior during the replay. */
         UNSUPPORTED
     }
 

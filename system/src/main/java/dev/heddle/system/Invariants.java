@@ -6,7 +6,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.system.property.DefinedProperty;
 import java.util.List;
 
-/** The bridge from the engine's {@link Invariant}s, which are not stable, to the API's properties. */
+/** The bridge from the engine's {@link Invariant}s, which are not a stable API, to the API's properties. */
 public final class Invariants {
 
     private Invariants() {}

@@ -37,7 +37,7 @@ public aspect TestcontainersCalls {
         return DockerStub.answerOfFactory(thisJoinPointStaticPart.getSignature().getName());
     }
 
-    /** Creates no network. It would only connect containers, and the servers do not call each other. */
+    /** Skips creating the network. It would only connect containers, and the servers do not call each other. */
     @Advises(value = "org.testcontainers.containers.Network$NetworkImpl", method = "getId", optional = true)
     String around() : execution(String org.testcontainers.containers.Networ*.NetworkImpl.getId()) {
         return "heddle";

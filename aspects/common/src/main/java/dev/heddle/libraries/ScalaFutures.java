@@ -17,14 +17,17 @@ public final class ScalaFutures {
 
     private ScalaFutures() {}
 
-    /** Records a read if a callback receives a failure. Others, such as {@code map}, only propagate it. */
+    /**
+     * Records that a failure was read if the callback handles failures. Other callbacks, such as {@code map}, only
+     * propagate it.
+     */
     public static void beforeCallback(Object callback, Object result) {
         if (result instanceof Failure && HANDLERS.contains((Integer) Internals.read(callback, "_xform"))) {
             FutureCalls.beforeFailureIsRead();
         }
     }
 
-    /** Records a read unless the future has succeeded. */
+    /** Records that a failure was read, unless the future has succeeded. */
     public static void beforeRead(AtomicReference<?> promise) {
         if (!(promise.getPlain() instanceof Success)) {
             FutureCalls.beforeFailureIsRead();

@@ -38,7 +38,7 @@ final class StartProbe {
         return Rates.median(millis);
     }
 
-    /** Makes one delivery in this process, and prints a line. */
+    /** Performs one delivery in this process, and prints a line. */
     public static void main(String[] args) {
         try (ExecutionProbe probe = new ExecutionProbe(
                 Throughput.raft(), RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(1), Unit.DELIVERIES)) {

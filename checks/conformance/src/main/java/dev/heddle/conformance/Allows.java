@@ -29,6 +29,9 @@ public @interface Allows {
     /** Returns true if the program has a data race on purpose, to observe its outcomes. */
     boolean racesOnPurpose() default false;
 
-    /** Returns true if the program terminates its actor system or uses its TCP, so that it cannot run in an actor. */
+    /**
+     * Returns true if the program terminates its actor system or uses the system's TCP support, and therefore cannot
+     * run in an actor.
+     */
     boolean needsOwnSystem() default false;
 }

@@ -47,7 +47,7 @@ final class HeddleRunner implements AutoCloseable {
     }
 
     /**
-     * Runs a program many times, and requires the outcomes that were observed without Heddle. Violations,
+     * Runs a program many times, and expects to see every outcome that was observed without Heddle. Violations,
      * unsupported behavior and Heddle errors count as forbidden outcomes.
      *
      * @param inActor true to start the program from an actor of {@code Scenario.of}, false to start it from the main
@@ -82,8 +82,8 @@ final class HeddleRunner implements AutoCloseable {
     }
 
     /**
-     * Returns a small execution count for a pattern, which either works or fails, and a larger one for a claim about
-     * all interleavings.
+     * Returns a small execution count for a pattern program, which either works or fails, and a larger one for a
+     * program that makes a claim about all interleavings.
      */
     private int minExecutions(ProgramMethod program) {
         if (minExecutions > 0) {

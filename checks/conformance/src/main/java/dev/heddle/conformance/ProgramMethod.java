@@ -52,7 +52,7 @@ public record ProgramMethod(Method method) {
         return declaration().nodes() == 1 && !declaration().needsOwnSystem();
     }
 
-    /** Runs one node's part. Returns the outcome, which describes the exception if there was one, or null. */
+    /** Runs the program on one node. Returns the outcome, which describes the exception if there was one, or null. */
     public String run(Object host) {
         try {
             method.setAccessible(true);

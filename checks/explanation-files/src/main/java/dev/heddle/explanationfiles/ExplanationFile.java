@@ -36,7 +36,7 @@ public final class ExplanationFile {
         }
     }
 
-    /** Checks the explanation in the failure of a test that replayed a saved schedule. */
+    /** Checks the explanation in the failure message of a test that replayed a saved schedule. */
     public static void check(AssertionError failure) {
         Matcher parts = FAILURE.matcher(failure.getMessage());
         if (!parts.find()) {

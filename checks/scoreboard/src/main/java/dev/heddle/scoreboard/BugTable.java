@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The contents of bugs.txt, whose first lines describe the format.
  *
- * @param quick the names of the rows that every build checks, with their first seed
+ * @param quick the names of the rows that every build checks, using the first seed
  */
 record BugTable(List<BugRow> rows, List<String> quick) {
     private static final String QUICK = "quick";

@@ -30,7 +30,7 @@ public final class RoundTrip implements AutoCloseable {
     private final Coordinator search;
     private final Replayer replayer;
 
-    /** @param header the header of the saved schedules, whose seed is that of the search */
+    /** @param header the header of the saved schedules, which holds the search's seed */
     public RoundTrip(Target target, List<Invariant> invariants, RunOptions options, Header header) {
         this.header = header;
         search = new Coordinator(target, invariants, options);

@@ -24,7 +24,10 @@ public final class TraceComparison {
      */
     public record Difference(
             String execution, long line, List<String> context, String first, String second, List<String> suspects) {
-        /** Returns a copy that shows an error, which may be null, if the second recording ended early. */
+        /**
+         * Returns a copy that shows the given error in place of the missing line if the second recording ended early.
+         * The error may be null.
+         */
         public Difference endedBy(String error) {
             return new Difference(execution, line, context, first, second == null ? error : second, suspects);
         }

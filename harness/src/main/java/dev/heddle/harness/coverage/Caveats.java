@@ -19,7 +19,7 @@ public record Caveats(Set<Remark> remarks) {
     private static final int MAX_NAMED = 3;
 
     /**
-     * Returns at most four lines: on replaced components and blocked calls, on preemption, on properties, and on the
+     * Returns at most four lines, covering replaced components and blocked calls, preemption, properties, and the
      * network.
      */
     public List<String> notCovered() {
@@ -49,7 +49,7 @@ public record Caveats(Set<Remark> remarks) {
                 + (items.size() > named ? " and " + (items.size() - named) + " more" : ""));
     }
 
-    /** Returns the caveats shown with a failure, because it may not occur in the real system. */
+    /** Returns the caveats shown with a failure, because the failure may not occur in the real system. */
     public List<String> ofFailure() {
         return Topic.SUBSTITUTED.textsIn(remarks).stream()
                 .map(server -> "note: Heddle replaced " + server + "; the real server may behave differently").toList();

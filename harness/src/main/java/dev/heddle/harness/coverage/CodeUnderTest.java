@@ -21,6 +21,6 @@ public interface CodeUnderTest {
     /** Returns the remarks on the libraries that have been loaded. */
     List<Remark> remarks();
 
-    /** Returns the lines of the source file with a name such as {@code Cart.java}, or none if it cannot be found. */
+    /** Returns the lines of the named source file, such as {@code Cart.java}, or none if it cannot be found. */
     List<String> source(String file);
 }

@@ -18,7 +18,7 @@ public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
 
     public static final Leaks NONE = new Leaks(new TreeMap<>());
 
-    /** The origin under which each execution records its number of commands, even if it left nothing behind. */
+    /** The key under which each execution records its number of commands, even if it left nothing behind. */
     private static final String ALL_EXECUTIONS = "";
     /**
      * The minimum number of leftovers from one origin that counts as a leak. The number must also be a third higher
@@ -53,7 +53,7 @@ public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
         most.forEach((what, counts) -> {
             Map.Entry<Integer, Integer> peak = Collections.max(counts.entrySet(), Map.Entry.comparingByValue());
             int half = counts.lastKey() / 2;
-            // Without an execution of about half the length, assume that each command left one resource behind.
+            // If no execution had about half as many commands, assume that each command left one resource behind.
             boolean comparable = !most.get(ALL_EXECUTIONS).subMap(half / 2 + 1, half + 1).isEmpty();
             int early = counts.headMap(half + 1).values().stream().reduce(comparable ? 0 : half, Math::max);
             if (peak.getValue() >= FEWEST && 3 * peak.getValue() >= 4 * early) {

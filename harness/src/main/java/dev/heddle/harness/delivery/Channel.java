@@ -15,7 +15,7 @@ public final class Channel {
     final OccurrenceCounter occurrences = new OccurrenceCounter();
     /** The index among the channels that can deliver now, or -1. */
     int activeIndex = -1;
-    /** True once a message has been added. Channels within a node only count messages. */
+    /** True once a message has been added. Channels within a node are used only to count messages. */
     boolean used;
 
     Channel(Endpoint from, Endpoint to, boolean ordered) {

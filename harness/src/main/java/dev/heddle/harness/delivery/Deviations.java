@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * The default schedule of steps in simulated time, and the deviations from it in the current execution.
+ * The default schedule in simulated time, and the deviations from it in the current execution.
  *
  * <p>In the default schedule, steps run as they become ready, but a thread that has waited takes a little longer to
  * resume. Every other schedule is a list of {@link Postpone} and {@link Preempt} events, as in delay-bounded scheduling
@@ -30,7 +30,7 @@ public final class Deviations {
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long STEP_MICROS = 1;
     private static final long RESUME_MICROS = 20;
-    /** A timer is late by a hundredth of its delay, but by at most a millisecond. */
+    /** A timer fires late by 1% of its delay, up to a millisecond. */
     private static final long SLACK_DIVISOR = 100;
     private static final long MAX_SLACK_MICROS = 1_000;
 
@@ -40,7 +40,7 @@ public final class Deviations {
     private Chooser chooser;
     private boolean watched;
 
-    /** The decisions of a search. */
+    /** The callbacks through which a search chooses deviations. */
     public interface Chooser {
         /** Returns the additional wait, in microseconds, of a step that has become ready or a timer that is armed. */
         int postponement(Pending pending);

@@ -17,7 +17,7 @@ public final class Endpoint {
 
     /** The number of steps in which the actor has run. */
     int steps;
-    /** The time until which the actor gets no thread. */
+    /** The time until which the actor is descheduled. */
     long heldUntilNanos;
     /** Counts all timers that the actor ever armed. */
     final OccurrenceCounter timers = new OccurrenceCounter();
@@ -74,7 +74,7 @@ public final class Endpoint {
         return name;
     }
 
-    /** Records that the endpoint belongs to a server in a container, whose node also runs the application. */
+    /** Records that the endpoint belongs to a containerized server that shares its node with the application. */
     public void runsInContainer() {
         inContainer = true;
     }

@@ -80,7 +80,7 @@ public final class FailureTracker {
         faultFree = false;
     }
 
-    /** Returns true if nothing was lost and no action was a fault. */
+    /** Returns true if nothing was lost and no fault was injected. */
     public boolean faultFree() {
         return faultFree;
     }
@@ -113,8 +113,8 @@ public final class FailureTracker {
     }
 
     /**
-     * Returns true if a driver reports an unreachable database server, and a fault can explain that. A pool reports no
-     * SQLSTATE if it has closed a broken connection.
+     * Returns true if a driver reports an unreachable database server, and a fault can explain that. A connection pool
+     * reports no SQLSTATE if it has closed a broken connection.
      */
     public boolean isOutage(Throwable thrown) {
         return !faultFree && nodes.all().stream().filter(Node::limitsConnections).anyMatch(

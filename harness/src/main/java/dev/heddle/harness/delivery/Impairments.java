@@ -59,8 +59,8 @@ public final class Impairments {
     }
 
     /**
-     * Sets the impairments allowed within a node, for all executions. If there are any, bytes travel as packets there
-     * too.
+     * Sets the impairments allowed within a node, for all executions. If there are any, loopback traffic also travels
+     * as packets.
      */
     public void allowOnLoopback(List<Impairment> allowed) {
         onLoopback = allowed;

@@ -12,8 +12,8 @@ import java.util.Arrays;
  * <p>An ordinary latency is a hash of the seed, the link and the send time, so it stays the same if an unrelated event
  * is removed from the execution.
  *
- * <p>Within a node, the latency is the wait for a thread. In each execution, each actor's waits have their own order of
- * magnitude, so that one actor can fall far behind another, like a low-priority thread in PCT (Burckhardt et al.,
+ * <p>Within a node, the latency is the wait for a thread. In each execution, the order of magnitude of these waits is
+ * drawn per actor, so that one actor can fall far behind another, like a low-priority thread in PCT (Burckhardt et al.,
  * ASPLOS 2010).
  */
 final class LatencyDraws {

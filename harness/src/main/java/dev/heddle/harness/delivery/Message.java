@@ -61,7 +61,7 @@ public abstract non-sealed class Message extends Pending {
         return null;
     }
 
-    /** Returns the variants into which the network may corrupt the message, in the same order in every run. */
+    /** Returns the possible corrupted variants of the message, in the same order in every run. */
     protected List<? extends Message> variants() {
         return List.of();
     }

@@ -28,7 +28,7 @@ public final class Node {
     private boolean wasFull;
     private boolean limitsConnections;
     private long fullUntilNanos;
-    /** The time until which the node handles nothing. */
+    /** The time until which the node is paused. */
     long pausedUntilNanos;
     boolean wasPaused;
     boolean wasSlow;
@@ -188,17 +188,17 @@ public final class Node {
         usesTcp = true;
     }
 
-    /** Returns true if a power loss would differ from a killed process, because of files or connections. */
+    /** Returns true if a power loss would differ from killing the process, because of files or connections. */
     public boolean dependsOnPower() {
         return usesTcp || disk.hasFiles();
     }
 
-    /** Makes the crash that is about to happen a power loss. */
+    /** Turns the upcoming crash into a power loss. */
     public void losePower() {
         lostPower = true;
     }
 
-    /** Returns true from a power loss until the node restarts. */
+    /** Returns true if the node has lost power and not yet restarted. */
     public boolean hasLostPower() {
         return lostPower;
     }
@@ -296,7 +296,7 @@ public final class Node {
         pausedUntilNanos = 0;
         wasPaused = false;
         wasSlow = false;
-        // Counter 0 is free, because the node's random numbers start at 1.
+        // Draw number 0 is unused, because the node's own random draws are numbered from 1.
         crashSeed = NodeRandom.draw(seed, index, incarnation, 0);
         disk.mount();
         random.reset(seed, index, incarnation);

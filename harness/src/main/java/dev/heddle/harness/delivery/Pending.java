@@ -16,7 +16,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     static final int MAX_TEXT = 100_000;
 
     private final Endpoint receiver;
-    /** The counter that assigns the occurrence, or null before {@link #join}. */
+    /** The counter that assigns the occurrence number, or null before {@link #join}. */
     private OccurrenceCounter counter;
     private String text;
     /** The previous message, timer or task of the same counter, or null. */
@@ -159,7 +159,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return counter != null;
     }
 
-    /** Adds this message, timer or task to the counter that assigns its occurrence. */
+    /** Adds this message, timer or task to the counter that assigns its occurrence number. */
     final void join(OccurrenceCounter own) {
         if (counter != null) {
             throw new IllegalStateException(
@@ -179,7 +179,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         }
     }
 
-    /** Returns the 1-based occurrence of this text in its counter, in creation order. */
+    /** Returns the 1-based position among the counter's events with the same text, in creation order. */
     public final int occurrence() {
         if (occurrence == 0) {
             counter.number(this);

@@ -102,7 +102,7 @@ public final class SimulatedTime extends TimeModel {
                 : null;
     }
 
-    /** Returns the roundest time in {@code [from, end)}, or {@code from} if the range is empty. */
+    /** Returns the time with the most trailing zeros in {@code [from, end)}, or {@code from} if the range is empty. */
     public static long roundest(long from, long end) {
         long unit = LARGEST_UNIT;
         while (unit > 1 && (from + unit - 1) / unit * unit >= end) {

@@ -154,7 +154,7 @@ public final class StepContext {
     public NodeRandom random() {
         NodeRandom random = running == null || running.node() == null ? ownerless : running.node().random();
         if (deviations.areEnabled() && running != null) {
-            // A deviation shifts all later times, but should not change the numbers that an actor draws.
+            // A deviation shifts all later times, but should not change the random numbers that an actor draws.
             return random.at((long) running.name().hashCode() << Integer.SIZE | running.steps);
         }
         return simulated ? random.at(nowNanos) : random;

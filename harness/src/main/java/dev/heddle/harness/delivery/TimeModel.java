@@ -39,8 +39,8 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     public abstract boolean hasWorkSoon();
 
     /**
-     * Returns an action with a time in the range {@code [from, end)}, or null if the range is empty. Asynchronous time
-     * returns the action unchanged, because its schedules have no timestamps.
+     * Returns the action with a timestamp in the range {@code [from, end)}, or null if the range is empty. Asynchronous
+     * time returns the action unchanged, because its schedules have no timestamps.
      */
     public abstract Action between(long from, long end, Action action);
 
@@ -61,6 +61,6 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Sets the time at which a ready message, timer or task runs. */
     void ready(Pending pending) {}
 
-    /** Ends all pauses, losses and unusual latencies. */
+    /** Ends all pauses, losses and latency spikes. */
     public void stopFaults(List<Node> nodes) {}
 }

@@ -5,6 +5,6 @@ import dev.heddle.harness.schedule.Event;
 /** A possible next step of an execution: a delivery, or an external event. */
 public interface Action {
 
-    /** Returns the event that a schedule contains for this action. */
+    /** Returns the event that represents this action in a schedule. */
     Event toEvent();
 }

@@ -6,7 +6,7 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
 
-/** The end of an execution in simulated time, in which timers could otherwise fire forever. */
+/** The end of an execution in simulated time. It is needed because timers could otherwise fire forever. */
 public record End() implements LastEvent {
     public static final Verb VERB = new Verb("end", (form, rest) -> {
         if (!rest.isEmpty()) {

@@ -60,7 +60,7 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
                 cause -> CauseChain.says(cause, REFUSED) || cause instanceof UnsatisfiedLinkError);
     }
 
-    /** The stack of a thread that does not return. */
+    /** The stack of a hung thread. */
     public static final class HangingThread extends Throwable {
         private static final long serialVersionUID = 1L;
 

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) implements HandoverFault {
     private static final Pattern REST = Pattern.compile("(.*?) during (.*) after (write|sync) ([^ ]*)", Pattern.DOTALL);
-    /** The highest operation count that is drawn. */
+    /** The upper bound for the randomly chosen operation count. */
     private static final int MAX_COUNT = 4;
     private static final int MAX_COUNT_OF_FILES = 100;
 

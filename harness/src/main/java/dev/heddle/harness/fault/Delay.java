@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * An unusual latency in simulated time: the next message from one node to another takes longer.
+ * A latency spike in simulated time: the next message from one node to another takes longer.
  *
  * @param micros the additional latency, in microseconds
  */

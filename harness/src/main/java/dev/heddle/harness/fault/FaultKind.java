@@ -95,7 +95,7 @@ public final class FaultKind {
         return hasSubject.test(world);
     }
 
-    /** Returns the name on the command line. */
+    /** Returns the command-line name. */
     public String id() {
         return id;
     }
@@ -135,7 +135,7 @@ public final class FaultKind {
         return severity == Severity.BYZANTINE;
     }
 
-    /** Returns the fault that this fault is enabled together with (see {@link #after}), or this fault itself. */
+    /** Returns the fault that this one depends on (see {@link #after}), or this fault itself. */
     public FaultKind drawnWith() {
         return drawnWith;
     }

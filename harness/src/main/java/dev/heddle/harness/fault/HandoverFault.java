@@ -46,7 +46,10 @@ public interface HandoverFault extends ReplayableEvent, Event.External, Event.De
                 : BlockedReason.of(during(), world);
     }
 
-    /** Returns true, because the handler may end or sleep first. The world records the fault when it happens. */
+    /**
+     * Returns true, because the handler may end or sleep before the fault is injected. The world records the fault when
+     * it happens.
+     */
     @Override
     default boolean faultFree() {
         return true;

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record NetworkFault(Impairment impairment, String from, String to, long amount, int packet)
         implements ExternalAction {
-    /** A peer whose machine responds, but whose program does not. */
+    /** A peer whose machine responds but whose process does not. */
     static final FaultKind HANG = FaultKind.of("hang", Impairment.HANG, Impairment.STALL_REPLY);
 
     /** A connection whose packets are dropped, so that neither side notices that it is dead. */
@@ -43,7 +43,7 @@ public record NetworkFault(Impairment impairment, String from, String to, long a
     private static final int NANOS_PER_MILLI = 1_000_000;
     private static final double SHORTEST_MILLIS = 1_000;
     private static final double LONGEST_MILLIS = 60_000;
-    /** The length of a typical prefix, such as a type and a length. */
+    /** The length of a typical message header, such as a type field and a length field. */
     private static final int PREFIX_BYTES = 8;
 
     private static Verb verb(Impairment impairment) {
@@ -146,7 +146,7 @@ public record NetworkFault(Impairment impairment, String from, String to, long a
         return impairment.isImmediate() ? List.of() : List.of(this);
     }
 
-    /** Returns false for client connections, which are the application's concern. */
+    /** Returns false for client connections, whose faults count as application faults. */
     @Override
     public boolean hitsServers(World world) {
         return ExternalAction.super.hitsServers(world)

@@ -62,7 +62,7 @@ public record Shutdown(String node) implements NodeAction {
                 List.of(FORWARD, BACK))
                 .harsh();
 
-        /** Returns a move without a weight, because a rollout chooses its actions in order. */
+        /** Returns a move with zero weight, because its actions are chosen in sequence by a rollout. */
         private static Move move(String name, AppVersion version) {
             return new Move.WhileBusy(name, 0, 0) {
                 @Override

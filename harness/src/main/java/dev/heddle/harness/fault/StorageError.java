@@ -25,7 +25,7 @@ record StorageError(String node, DiskError error) implements NodeAction {
         public Action at(World world, int i, Rng rng) {
             Node node = world.nodes().get(i / ERRORS.length);
             DiskError error = ERRORS[i % ERRORS.length];
-            // Files can be torn without an injected error, because any power loss may tear them.
+            // Any power loss can already tear writes to files, so inject a full disk instead.
             boolean fills = error == DiskError.TORN && node.disk().hasFiles();
             StorageError one = new StorageError(node.name(), fills ? DiskError.FULL : error);
             return one.possible(world) ? one : null;

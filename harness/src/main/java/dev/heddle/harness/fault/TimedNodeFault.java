@@ -35,7 +35,7 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
     /** The nodes that a fault can hit. */
     enum Victims {
         ANY_NODE,
-        /** All nodes except services, which call no other service. */
+        /** All nodes except services, because services do not call each other. */
         CALLERS,
         /** The fault names a server, but that server stays healthy, so it does not count as a server fault. */
         CLIENTS_OF_SERVER

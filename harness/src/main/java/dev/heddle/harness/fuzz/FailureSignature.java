@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The facts that distinguish the failures of a scenario or test from each other. Nothing that Heddle sees can prove
+ * The facts that distinguish the failures of a scenario or test from each other. Heddle cannot prove
  * that two failures are the same bug, so a signature includes everything that is likely to differ between bugs. If
  * possible, it uses a violation's evidence rather than its description, so that a list of accepted failures survives a
  * rewording.
@@ -35,7 +35,8 @@ public record FailureSignature(String kind, List<String> locations, List<String>
      */
     static FailureSignature of(Violation violation, String step, Schedule schedule) {
         List<String> evidence = stableParts(violation.evidence().values());
-        // Without names in the evidence, only the description keeps an accepted failure from hiding another.
+        // If the evidence contains no names, use the description, so that an accepted failure does not hide a different
+        // one.
         boolean hasNames = evidence.stream().flatMapToInt(String::chars).anyMatch(Character::isLetter);
         List<String> values = hasNames ? evidence : stableParts(List.of(violation.detail()));
         return violation.kind().contains("@") && !violation.kind().endsWith(Violation.NOWHERE)

@@ -38,10 +38,7 @@ public final class FileErrors {
         return words(e);
     }
 
-    /**
-     * Returns the reason why a file could not be created in a directory, including the creation of the directory
-     * itself.
-     */
+    /** Returns the reason why a directory, or a file in it, could not be created. */
     public static String in(Path directory, IOException e) {
         Path there = directory.toAbsolutePath();
         while (there.getParent() != null && !Files.exists(there)) {

@@ -2,7 +2,7 @@ package dev.heddle.harness.fuzz;
 
 import java.util.function.LongSupplier;
 
-/** A queue of the scenario or test class executions that one process runs, in order, until its budget is used up. */
+/** A queue of executions of a scenario or test class. One process runs them in order until its budget is used up. */
 public final class LocalQueue implements ExecutionQueue {
     private final Range range;
     private final long timeNanos;

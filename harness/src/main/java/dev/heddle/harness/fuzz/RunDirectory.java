@@ -14,8 +14,8 @@ public final class RunDirectory {
     private RunDirectory() {}
 
     /**
-     * Creates {@code <target>-<bugs or none>-<seed>} in {@code out}. If the directory exists, {@code -2} and so on is
-     * appended.
+     * Creates {@code <target>-<bugs or none>-<seed>} in {@code out}. If the directory exists, appends a suffix such as
+     * {@code -2}.
      */
     public static Path create(Path out, String target, List<String> bugs, long seed) throws IOException {
         String name = name(target, bugs, seed);

@@ -33,8 +33,8 @@ public record SearchOptions(
 
     /**
      * Returns the kind of a failure. The search keeps one failure of each kind. Different cluster bugs often
-     * violate a property in the same way, so the kinds of fault count too if executions have a time limit. Such
-     * executions have only a few faults.
+     * violate a property in the same way, so failures are also distinguished by fault type in time-limited executions,
+     * which have only a few faults.
      */
     public String kindOf(FailingExecution failing) {
         boolean byFaults = run.limits().timed() && failing.outcome() instanceof Outcome.Violated violated

@@ -57,7 +57,7 @@ public record SearchStatistics(
         }
         if (commands > 0) {
             remarks.put(new Remark(leaks.isPresent() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
-                    "leaks, because no execution became idle (add Property.noLeaks, or settles)"), 1L);
+                    "leaks, because no execution became idle (add Property.noLeaks, or recoversWithin)"), 1L);
         }
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
                 faults.isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),
@@ -80,7 +80,8 @@ public record SearchStatistics(
     }
 
     /**
-     * Merges the reasons why a process failed to start into the first reason. They quote the log, so there may be many.
+     * Counts all of a process's startup failures under the first reason. Reasons quote the log, so there may be many
+     * variants.
      */
     private static SortedMap<Remark, Long> withOneReason(SortedMap<Remark, Long> remarks) {
         Map<String, Remark> first = new HashMap<>();

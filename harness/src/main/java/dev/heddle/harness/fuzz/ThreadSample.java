@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record ThreadSample(
         Activity activity, long wallNanos, long cpuNanos, long processCpuNanos, long loadedClasses, Heap heap) {
-    /** The maximum time that counts between two samples, because the machine may have been suspended. */
+    /** The cap on the time counted between two samples, in case the machine was suspended. */
     static final long LONGEST_GAP_NANOS = 200_000_000L;
     /** The ids of the threads that {@linkplain Watchdog#excusing wait for another worker}. */
     static final Set<Long> EXCUSED = ConcurrentHashMap.newKeySet();

@@ -156,7 +156,10 @@ public final class Watchdog {
         return blocked ? blockedOnRealLock() : limit.exceededBy(thread);
     }
 
-    /** Reports a Heddle limitation. A thread that needs a simulated lock is suspended before it can block. */
+    /**
+     * Reports a thread blocked on a lock that Heddle does not simulate. A simulated lock would have suspended the
+     * thread first.
+     */
     private UncontrolledBehavior blockedOnRealLock() {
         return new UncontrolledBehavior(
                 "a thread needs a JDK lock that a waiting thread holds, and that Heddle does not simulate",

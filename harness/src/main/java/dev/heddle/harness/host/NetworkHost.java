@@ -41,7 +41,10 @@ public final class NetworkHost {
         madeContact = false;
     }
 
-    /** Records that the node runs a process, in all executions. Actors in a shared system have no address. */
+    /**
+     * Records that the node runs as a process; this applies to all executions. Actors in a shared system have no
+     * address.
+     */
     public void markAsProcess() {
         process = true;
     }
@@ -71,7 +74,7 @@ public final class NetworkHost {
 
     /**
      * Breaks the name server for a period that starts with the host's next lookup, because lookups are so rare
-     * that a failure at an independent time would seldom hit one.
+     * that a failure at a random time would seldom hit one.
      */
     public void breakDns(DnsFailure failure, long nanos) {
         dnsFailure = failure;

@@ -15,7 +15,7 @@ public final class CauseChain {
 
     private CauseChain() {}
 
-    /** Returns true if the exception or one of its first causes matches. */
+    /** Returns true if the exception or one of its first few causes matches. */
     public static boolean anyMatch(Throwable thrown, Predicate<Throwable> condition) {
         return of(thrown).anyMatch(condition);
     }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  *
  * @param harmful true for an object that is not thread-safe and for actor state; false if the race may be
  *     intended
- * @param sides the accesses; there is only one if any access from that thread is an error
+ * @param sides the accesses; there is only one if that thread must not access the memory at all
  */
 public record DataRace(String node, Memory memory, boolean harmful, List<Side> sides) {
     /** The id of the invariant that a data race violates. */

@@ -6,7 +6,7 @@ import dev.heddle.harness.secret.Secrets;
 import java.util.List;
 
 /**
- * The facts behind a violation's description. An explanation selects the steps that concern them.
+ * The facts behind a violation's description. An explanation selects the steps that relate to these facts.
  *
  * @param values the names of the fields and the values that show the violation
  * @param subjects the values that were lost, duplicated or otherwise mishandled

@@ -16,7 +16,7 @@ public interface Invariant {
     }
 
     /**
-     * Returns true if this is not a property but a situation that some execution should reach. Its monitor is
+     * Returns true if this is not a property but a situation that some execution should reach. Its monitor counts as
      * {@linkplain Monitor#judged judged} once the situation has occurred.
      */
     default boolean isSituation() {

@@ -6,7 +6,7 @@ import dev.heddle.harness.log.Clause;
  * The resources from one origin that a node has acquired since the first command and still holds.
  *
  * @param what their kind and origin, such as {@code threads created at Server.java:12}
- * @param count their number. Resources that were created together, such as a pool's workers, count once.
- * @param lasting how many of them no timer will release
+ * @param count the number of resources. Resources that were created together, such as a pool's workers, count once.
+ * @param lasting the number that will not be released by a timer
  */
 public record Leftover(String node, Clause what, int count, int lasting) {}

@@ -24,8 +24,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         /** A clause that explains why the subject property was not decided, and what to do. */
         OBSTACLE,
         /**
-         * The message that explains why the search cannot pass if at least half of the executions left this work
-         * unfinished.
+         * A description of unfinished work. The search cannot pass if at least half of its executions have this remark.
          */
         UNFINISHED,
         /** No text. The subject is a process that came up, or did its work without an error. */
@@ -56,7 +55,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
          * execution has {@link #MET} that subject.
          */
         REQUIRED,
-        /** No text. The subject is that of a {@link #REQUIRED} remark. */
+        /** No text. Satisfies the {@link #REQUIRED} remark with the same subject. */
         MET,
         /** The name of a container, or of another server that ran on a test's machine. */
         CONTAINER,
@@ -68,7 +67,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         RACE,
         /** A warning that a check did not find its subject, such as an actor of some class. */
         SOUGHT,
-        /** The same warning, which does not apply because the check found its subject in this execution. */
+        /** The text of a {@link #SOUGHT} warning to suppress, because the check found its subject in this execution. */
         SEEN;
 
         /** Returns the text of each remark on this topic, sorted. */

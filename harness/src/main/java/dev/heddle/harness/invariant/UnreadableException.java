@@ -13,7 +13,7 @@ public final class UnreadableException extends RuntimeException {
     }
 
     /**
-     * Returns the exception if its text and stack, and those of its first causes, are readable; otherwise a
+     * Returns the exception if its text and stack, and those of its first few causes, are readable; otherwise a
      * replacement.
      */
     public static Throwable unlessReadable(Throwable thrown) {

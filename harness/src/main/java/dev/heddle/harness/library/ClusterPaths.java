@@ -17,7 +17,10 @@ public final class ClusterPaths {
 
     private ClusterPaths() {}
 
-    /** Returns true if a setting, such as {@code cluster.roles}, is in a section and names no file or variable. */
+    /**
+     * Returns true if a setting, such as {@code cluster.roles}, is in an accepted section and does not refer to a file
+     * or variable.
+     */
     public static boolean accepts(String path) {
         return SECTIONS.stream().anyMatch(section -> path.startsWith(section + "."))
                 && !OF_MACHINE.matcher(path).matches();

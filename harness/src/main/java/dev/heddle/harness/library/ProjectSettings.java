@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The settings in the resource {@value #RESOURCE}. They are on the classpath, so all tools and replays see them.
  *
  * @param packages true for each package or class that belongs to the application, false for each that is left out
- * @param acceptedRaces the ids of the data races that are only listed
+ * @param acceptedRaces the ids of the data races that are listed but do not count as failures
  * @param network the ids of the connection impairments for existing tests
  */
 public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces failOnRaces,

@@ -44,7 +44,7 @@ public enum SpecialCase {
 
     // ---- static state ----
 
-    /** Runtimes and tools that keep no application state in their static fields, or cannot start twice. */
+    /** Runtimes and tools that keep no application state in their static fields, or cannot be initialized twice. */
     STATICS_OF_ALL_PROCESSES("scala.", "com.typesafe.config.", "org.mockito.", "net.bytebuddy.", "org.objenesis.",
             "org.aspectj.", "*$MockitoMock$"),
 

@@ -31,7 +31,7 @@ public final class ApplicationLog {
     private Consumer<String> onError = line -> {};
     private boolean recording;
 
-    /** Sets the function behind {@link #current}. */
+    /** Sets the function that implements {@link #current}. */
     public static void locateBy(Supplier<ApplicationLog> function) {
         ofThread = function;
     }

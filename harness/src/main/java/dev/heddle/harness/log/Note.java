@@ -1,7 +1,7 @@
 package dev.heddle.harness.log;
 
 /**
- * A fact about a step that only its explanation needs. Taking notes is slow, so searches and traces skip them.
+ * A detail of a step that is needed only for explanations. Taking notes is slow, so searches and traces skip them.
  *
  * @param clause an action without its actor, such as {@code closes its connection with n2}, unless the kind says
  *     otherwise
@@ -21,27 +21,28 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
     public enum Kind {
         /** A message or data that is lost. */
         LOSS,
-        /** A change to a value that a node exposes, or that a property reads. The note is about the value's name. */
+        /**
+         * A change to a value that a node exposes, or that a property reads. The note's subject is the value's name.
+         */
         CHANGE,
         /** An action that is worth reporting even if a library performs it, such as closing a connection. */
         EVENT,
-        /** Any other action. The note is about the file or actor that it concerns, if there is one. */
+        /** Any other action. The note's subject is the affected file or actor, if any. */
         ACTION,
-        /** An access to the variable that the note is about. */
+        /** An access to a variable, which is the note's subject. */
         WRITE,
         READ,
         /** A new message, timer or task. The clause is a timer's delay in nanoseconds. */
         CREATION,
-        /** A log line. The clause is its text; the note is about its level. */
+        /** A log line. The clause is its text; the subject is its level. */
         LOG,
         WAIT,
-        /** The start or the end of a handler. The note is about the actor that runs from then on. */
+        /** The start or the end of a handler. The note's subject is the actor that runs from then on. */
         ACTOR,
         /** An executed line of application code. */
         LINE,
         /**
-         * A read of a duration in the configuration. The clause is its value in nanoseconds; the note is about its
-         * path.
+         * A read of a duration in the configuration. The clause is its value in nanoseconds; the subject is its path.
          */
         SETTING,
         /** Like {@link #SETTING}, for a duration that has its default value. */
@@ -50,7 +51,7 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
         FAILED_CALL,
         /** The origin of an unhandled exception. */
         THROW,
-        /** An exception that may fail a test. The clause is the kind of that violation. */
+        /** An exception that may fail a test. The clause is the kind of the resulting violation. */
         FAILURE
     }
 

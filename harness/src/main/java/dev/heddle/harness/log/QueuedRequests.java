@@ -12,7 +12,7 @@ public final class QueuedRequests {
 
     private record QueuedRequest(Note.Site site, int unsent) {}
 
-    /** Records that the calling thread has passed a request to a driver, if its execution takes notes. */
+    /** Records that the calling thread has passed a request to a driver, if notes are enabled. */
     public static void queued(String request) {
         StepNotes notes = StepNotes.current();
         if (notes != null) {
@@ -20,7 +20,7 @@ public final class QueuedRequests {
         }
     }
 
-    /** Adds a request. Equal requests from different lines cannot be told apart, so they get no location. */
+    /** Adds a request. Identical requests from different lines cannot be told apart, so they get no location. */
     void add(String request, Note.Site site) {
         requests.merge(request, new QueuedRequest(site, 1), (old, added) -> old.unsent == 0 ? added
                 : new QueuedRequest(old.site.equals(site) ? site : Note.Site.NONE, old.unsent + 1));

@@ -50,7 +50,7 @@ public final class NodeRandom {
         return this;
     }
 
-    /** Returns 64 uniform bits. */
+    /** Returns 64 uniformly random bits. */
     public long nextLong() {
         return Mix64.mix(base + ++draws * Mix64.GOLDEN_GAMMA);
     }

@@ -18,15 +18,15 @@ public final class Rng {
         return new Rng(Mix64.mix(seed, index));
     }
 
-    /** Returns 64 uniform bits. */
+    /** Returns 64 uniformly random bits. */
     public long nextLong() {
         state += Mix64.GOLDEN_GAMMA;
         return Mix64.mix(state);
     }
 
     /**
-     * Returns a uniform number in {@code [0, bound)}, by multiplication (Lemire 2019). The bias is below bound / 2^32,
-     * which is negligible here.
+     * Returns a uniformly distributed number in {@code [0, bound)}, by multiplication (Lemire 2019). The bias is below
+     * bound / 2^32, which is negligible here.
      */
     public int nextInt(int bound) {
         if (bound <= 0) {
@@ -35,12 +35,12 @@ public final class Rng {
         return nextBetween(0, bound - 1);
     }
 
-    /** Returns a uniform number in {@code [low, high]}. The range must not be empty. */
+    /** Returns a uniformly distributed number in {@code [low, high]}. The range must not be empty. */
     public int nextBetween(int low, int high) {
         return low + (int) (((nextLong() >>> 32) * (1L + high - low)) >>> 32);
     }
 
-    /** Returns a uniform number in {@code [0, 1)} with 53 random bits. */
+    /** Returns a uniformly distributed number in {@code [0, 1)} with 53 random bits. */
     public double nextDouble() {
         return (nextLong() >>> 11) * 0x1.0p-53;
     }

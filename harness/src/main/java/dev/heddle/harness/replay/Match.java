@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The way in which an event is matched with a pending message, timer or task. */
+/** The rule for matching an event to a pending message, timer or task. */
 public enum Match {
     /** Requires the same actors, text and occurrence number (the {@code #1} in a schedule). */
     EXACT,

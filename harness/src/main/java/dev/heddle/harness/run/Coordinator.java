@@ -168,7 +168,7 @@ public final class Coordinator implements AutoCloseable {
             stuck = action == null && world.ready().isEmpty() && !world.network().hasServiceTraffic()
                     && system.isStuck();
             if (action == null && (strategy.fair() || stuck || end() == ExecutionEnd.IDLE)) {
-                // Threads end with the loop, so they have to be counted now.
+                // Threads terminate when the loop exits, so count them now.
                 leftovers = world.census().leftovers();
             }
             return action == null ? roundEnded() : null;
@@ -223,7 +223,7 @@ public final class Coordinator implements AutoCloseable {
 
     /** Runs the final checks and returns the outcome. */
     private Outcome ended(RecoveryPhaseStrategy strategy) {
-        // If the target promises no recovery time, the recovery phase between two rounds is only a quiet period.
+        // If the target does not declare a recovery time, the recovery phase between two rounds is only a quiet period.
         boolean fair = strategy.fair()
                 && (target.settleMillis() > 0 || !world.recoveryPhase().isFollowed() || strategy.missed() != null);
         if (world.recoveryPhase().isRunning() && !strategy.fair()) {
@@ -264,8 +264,8 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /**
-     * Returns the events of the current execution. Writing them calls the target's {@code toString} methods, which can
-     * hang like a handler.
+     * Returns the events of the current execution. Formatting them calls the target's {@code toString} methods, which
+     * can hang like a handler.
      */
     public List<Event> events() {
         heartbeat.setOpaque(++totalSteps);
@@ -292,7 +292,7 @@ public final class Coordinator implements AutoCloseable {
 
     /** Returns the commands and faults of an execution in simulated time, including a final event. */
     private List<Event> interventions() {
-        // If a handler ended before its fault, only a plain delivery or arrival remains. Leave it out.
+        // If a handler returned before its fault was injected, only a plain delivery or arrival remains. Leave it out.
         List<Event> events = world.history().events().stream()
                 .filter(event -> At.plain(event) instanceof Event.External)
                 .collect(Collectors.toList());

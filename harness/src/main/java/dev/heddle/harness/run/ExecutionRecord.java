@@ -41,7 +41,7 @@ public record ExecutionRecord(List<String> nodes, List<StepRecord> steps, List<M
         return change != null && names.contains(change.node()) && !change.fields().isEmpty();
     }
 
-    /** Returns true if both executions have equal steps, ignoring log lines. */
+    /** Returns true if both executions have the same steps, ignoring log lines. */
     public boolean sameAs(ExecutionRecord other) {
         return steps.size() == other.steps.size()
                 && IntStream.range(0, steps.size()).allMatch(i -> steps.get(i).sameAs(other.steps.get(i)));

@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An execution identified by a search's seed and its number. It is reproducible everywhere.
+ * An execution identified by the search seed and an execution number. It is reproducible everywhere.
  *
  * @param number the 0-based execution number
  */

@@ -9,7 +9,8 @@ import dev.heddle.harness.strategy.Limits;
  * The options of an execution.
  *
  * @param limits the length of an execution
- * @param freshSystems true to create a new actor system for each execution, false to reuse one with the same results
+ * @param freshSystems true to create a new actor system for each execution, false to reuse one; the results are the
+ *     same
  */
 public record RunOptions(NetworkKind network, Timing timing, Limits limits, boolean freshSystems) {
     private static final long STEPS_PER_DELIVERY = 16;

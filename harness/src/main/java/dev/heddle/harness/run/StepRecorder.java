@@ -41,7 +41,8 @@ final class StepRecorder {
             // Recovery phase queries never appear in a schedule, so their secrets need not be restorable.
             event = new Command(command.client(), command.node(), Secrets.mask(command.text()));
         }
-        // In simulated time, a delivery is automatic even if a fault was attempted during it and missed.
+        // In simulated time, a delivery counts as automatic even if it was the target of a fault that never took
+        // effect.
         boolean byRule = !history.isCurrentChosen() || world.simulated() && !(event instanceof Event.External);
         NodeChange node = world.acted() < 0 ? null : change(world.nodes().get(world.acted()), world);
         List<Handover> sent = history.created().subList(sentBefore, history.created().size()).stream()

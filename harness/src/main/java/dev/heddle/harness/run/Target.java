@@ -38,7 +38,9 @@ public interface Target {
         return Workload.NONE;
     }
 
-    /** Returns true if the system works without commands, such as a cluster, whose nodes always send messages. */
+    /**
+     * Returns true if the system is active without commands, like a cluster whose nodes constantly exchange messages.
+     */
     default boolean needsNoCommands() {
         return false;
     }

@@ -48,7 +48,7 @@ public interface TargetFactory {
     /** Returns the options in display order. */
     List<Option> options();
 
-    /** Returns the classes of the targets, if they record which code has run. */
+    /** Returns the targets' classes, if they record code coverage. */
     default Optional<CodeUnderTest> code() {
         return Optional.empty();
     }

@@ -40,7 +40,9 @@ public interface Event {
         return UNTIMED;
     }
 
-    /** Returns true if a schedule can end with this event. Only an event that {@link #ends} it can follow. */
+    /**
+     * Returns true if a schedule can end with this event. It can be followed only by an event that {@link #ends} it.
+     */
     default boolean last() {
         return false;
     }
@@ -86,8 +88,8 @@ public interface Event {
     }
 
     /**
-     * Returns the events that may hit the same call if they happen earlier. Only a fault that waits for a call or a
-     * packet has any.
+     * Returns variants of this event that may hit the same call when scheduled earlier. Empty unless this is a fault
+     * that waits for a call or a packet.
      */
     default List<Event> earlierForms() {
         return List.of();

@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * Shortened forms of application values, which keep report lines readable. Secrets are masked first,
- * because an excerpt may lack their keys.
+ * because an excerpt may cut off the keys that identify them.
  */
 public final class Excerpt {
     /** The maximum length of a value that is shown in full. */

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The format of one kind of event line, defined by an example. Parses the part of the line after the first word.
+ * The line format for one kind of event, defined by an example. Parses the part of the line after the first word.
  *
  * <p>Every method throws an {@link IllegalArgumentException} if the text does not have the expected format.
  */

@@ -89,7 +89,7 @@ final class HeaderFormat {
                 throw new ScheduleException(file, endLine, "the header '" + key + ": …' is missing");
             }
         }
-        // The origin belongs to the file, so it is only checked here.
+        // The origin describes the file, not the schedule, so it is validated but not stored.
         parsed(ScheduleOrigin.KEY, ScheduleOrigin::parse, null);
         return new Header(
                 value("target"),

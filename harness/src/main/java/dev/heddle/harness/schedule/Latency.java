@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
  *
  * @param leastMicros the shortest latency, in microseconds
  * @param mostMicros the longest latency, in microseconds
- * @param loss the fraction of messages that the network loses at first: a {@code fifo} network retransmits them, which
- *     takes {@value #RETRANSMISSION_MICROS} microseconds longer; a {@code udp} network does not
+ * @param loss the fraction of messages that the network loses on the first attempt: a {@code fifo} network retransmits
+ *     them, which takes {@value #RETRANSMISSION_MICROS} microseconds longer; a {@code udp} network does not
  */
 public record Latency(long leastMicros, long mostMicros, double loss) {
     /** Linux waits at least this long before it retransmits a TCP segment (TCP_RTO_MIN). */

@@ -34,7 +34,7 @@ record Parts(Form form, Object[] values) {
             return new Form(open, separator, close, labels, names, sorted, caches);
         }
 
-        /** Marks the text of a part if its hidden name indicates that it is a secret. */
+        /** Marks a part's text as secret if its field name, which the text does not show, indicates a secret. */
         String masked(int part, String text) {
             return part < keys.size() && Secrets.isSecret(keys.get(part), text) ? Secrets.mark(text) : text;
         }

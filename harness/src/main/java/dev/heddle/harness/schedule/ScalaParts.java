@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A reader for the parts of Scala collections and case classes. Uses reflection, so Scala may be of any version, or
- * absent.
+ * A reader for the parts of Scala collections and case classes. Uses reflection, so it works with any Scala version, or
+ * without Scala.
  */
 public final class ScalaParts {
     private static final Form PAIR = new Form("", " -> ", "");
@@ -102,7 +102,7 @@ public final class ScalaParts {
         return () -> call(type, "next", scala);
     }
 
-    /** @param index none, or the argument of a method that takes an {@code int} */
+    /** @param index empty, or the argument of a method that takes an {@code int} */
     private static Object call(Class<?> type, String name, Object object, Object... index) {
         try {
             Method method = METHODS.get(type).get(name);

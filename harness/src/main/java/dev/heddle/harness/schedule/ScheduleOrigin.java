@@ -31,7 +31,7 @@ public enum ScheduleOrigin {
         return words;
     }
 
-    /** Returns the true origin of a schedule's text. */
+    /** Returns a schedule's origin, after verifying its checksum. */
     public static ScheduleOrigin of(String text) {
         ScheduleOrigin stated = text.lines().takeWhile(line -> !line.isEmpty()).filter(line -> line.startsWith(PREFIX))
                 .findFirst().map(line -> parse(line.substring(PREFIX.length()).trim())).orElse(WRITTEN);

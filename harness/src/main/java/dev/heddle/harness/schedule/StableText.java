@@ -23,9 +23,7 @@ public final class StableText {
         return of(ObjectText.of(object));
     }
 
-    /**
-     * Rethrows errors that Heddle itself uses to end a step. Returns normally for everything that the target throws.
-     */
+    /** Rethrows errors that Heddle itself uses to end a step. Returns normally for anything the target throws. */
     public static void passOn(Throwable thrown) {
         boolean ofTarget = thrown instanceof StackOverflowError || thrown instanceof OutOfMemoryError;
         if (thrown instanceof VirtualMachineError own && !ofTarget) {

@@ -8,7 +8,7 @@ import java.util.Locale;
  * The time model of an execution.
  *
  * @param latency the latencies between nodes; only simulated time uses them
- * @param beginsAt the date that replaces the target's own, or null
+ * @param beginsAt the start date that overrides the target's default, or null
  */
 public record Timing(Model model, Latency latency, StartDate beginsAt) {
     /** The rule that decides when messages arrive and timers fire. */
@@ -27,7 +27,7 @@ public record Timing(Model model, Latency latency, StartDate beginsAt) {
     public static final Timing ASYNCHRONOUS = new Timing(Model.ASYNCHRONOUS, Latency.DATACENTER);
     public static final Timing SIMULATED = new Timing(Model.SIMULATED, Latency.DATACENTER);
 
-    /** Creates a timing that leaves the date to the target. */
+    /** Creates a timing model that uses the target's start date. */
     public Timing(Model model, Latency latency) {
         this(model, latency, null);
     }

@@ -3,7 +3,7 @@ package dev.heddle.harness.schedule;
 import java.util.function.BiFunction;
 
 /**
- * The first word of a kind of event line, with a parser for the rest.
+ * The keyword that starts an event line, with a parser for the rest of the line.
  *
  * @param form an example of such a line, for error messages
  * @param reader creates the event from the text after the word and a space

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The target options passed to this JVM that contain secrets. They are kept only in memory. The user supplies them to a
+ * This JVM's target options that contain secrets. They are kept only in memory. The user supplies them to a
  * replay in a single environment variable, so a schedule can neither choose a variable nor move a secret to another
  * option. Thread-safe.
  */
@@ -27,7 +27,8 @@ public final class SecretOptions {
     }
 
     /**
-     * Masks an option of the form {@code KEY=VALUE}, and keeps it. Later values for the same key get higher numbers.
+     * Masks an option of the form {@code KEY=VALUE}, and remembers its real value. Later values for the same key get
+     * higher numbers.
      */
     public String maskAndKeep(String target, String option) {
         for (int number = 1;; number++) {

@@ -12,7 +12,10 @@ final class SecretScanner {
     private static final Pattern SEPARATOR = Pattern.compile("(?:\\\\*+[\"'] *+(?:[:=]|->|,(?= *[\"']))"
             + "|(?:: String)? *+=(?![=>])|: | -> ) *+(?<quote>\"\"\"|\\\\*+[\"'])?");
 
-    /** The password before the host of a URL. A port with parameters is not a password, even if they contain an @. */
+    /**
+     * The password before the host of a URL. A port followed by parameters is not a password, even if the parameters
+     * contain an @.
+     */
     private static final Pattern URL_PASSWORD =
             Pattern.compile("://[^\\s/:\"',]*+:(?!\\d++[;?][\\w.-]++=)([^\\s/\"']+)@");
 

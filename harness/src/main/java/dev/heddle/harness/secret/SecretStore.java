@@ -35,8 +35,8 @@ public final class SecretStore {
     /**
      * Replaces the numbered masks in a string with their values.
      *
-     * @throws IllegalArgumentException if a value is unknown, or would be exposed because its key there does not mark
-     *     it as a secret
+     * @throws IllegalArgumentException if a value is unknown, or would be exposed because its key in this string does
+     *     not mark it as a secret
      */
     public String restore(String text) {
         String restored = Secrets.NUMBERED.matcher(text).replaceAll(mask -> {

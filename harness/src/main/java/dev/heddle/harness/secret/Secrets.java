@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  * <p>A string is masked when it enters a record that is only shown or saved, such as an event, a violation or a log
  * line. This happens before it is shortened or escaped, which may separate a value from its key. The application and
  * the properties see the real values. A mask says nothing about its value, so messages that differ only in a secret are
- * told apart by their occurrence. A mask that a replay must restore has a number; see {@link SecretStore}. Masking is
- * idempotent.
+ * told apart by their occurrence number. A mask that a replay must restore has a number; see {@link SecretStore}.
+ * Masking is idempotent.
  */
 public final class Secrets {
     /** The prefix of every mask. */
@@ -106,7 +106,7 @@ public final class Secrets {
         return MASKED + "_" + number;
     }
 
-    /** Returns a masked string as it would be masked outside a command or an option. */
+    /** Replaces numbered masks, which commands and options use, with the plain mask. */
     static String withoutNumbers(String text) {
         return NUMBERED.matcher(text).replaceAll(MASKED);
     }

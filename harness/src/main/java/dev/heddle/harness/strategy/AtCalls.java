@@ -25,7 +25,7 @@ import java.util.Set;
  *
  * <p>A handler that writes twice is vulnerable for the millisecond between the writes, which independently timed faults
  * miss. Most calls are polls and heartbeats, so calls are grouped by their text, and a frequent call is hit no more
- * often than one that each command causes (compare the failure IDs of Gunawi et al., NSDI 2011). A call that was
+ * often than a call made once per command (compare the failure IDs of Gunawi et al., NSDI 2011). A call that was
  * delayed often gets a second fault just before it completes, when other work has overtaken it.
  */
 public final class AtCalls implements Strategy {
@@ -85,7 +85,8 @@ public final class AtCalls implements Strategy {
             messagesLeft = MESSAGES_PER_COMMAND;
         }
         long dueNanos = world.time().nextNanos();
-        // Only the next event can be discarded: the other strategy will choose it again, unlike a command or a fault.
+        // Override the other strategy only if it chose the next due event, which it will choose again. A command or a
+        // fault would be lost.
         if (!(other instanceof Pending next) || dueNanos == world.nowNanos() || end.isOver(world)) {
             return other;
         }

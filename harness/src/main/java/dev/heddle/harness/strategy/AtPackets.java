@@ -41,7 +41,8 @@ public final class AtPackets implements Strategy {
     }
 
     /**
-     * Returns the strategy for a round in a process scenario, which often adds the impairments that are not faults.
+     * Returns the strategy for a round in a process scenario. It often adds ordinary impairments, which do not count as
+     * faults.
      *
      * @param end the part of that strategy that ends its interventions
      */
@@ -68,7 +69,8 @@ public final class AtPackets implements Strategy {
     public Action choose(World world) {
         Action other = rest.choose(world);
         long dueNanos = world.time().nextNanos();
-        // Only the next event can be discarded: the other strategy will choose it again, unlike a command or a fault.
+        // Override the other strategy only if it chose the next due event, which it will choose again. A command or a
+        // fault would be lost.
         if (!(other instanceof Pending) || dueNanos == world.nowNanos() || end.isOver(world)
                 || !world.readiness().reached()) {
             return other;
@@ -85,7 +87,7 @@ public final class AtPackets implements Strategy {
         return world.time().between(Math.max(world.nowNanos(), immediate ? plannedNanos : 0), dueNanos, fault);
     }
 
-    /** Limits connections between servers to the servers' fraction of faults. */
+    /** Accepts a fault on a connection between servers with a probability equal to the server fault fraction. */
     private boolean isInTurn(NetworkFault fault, World world) {
         double share = world.options().serverFaults().share();
         boolean betweenServers = fault.nodes().stream().allMatch(name -> world.node(name).isBlackBox());

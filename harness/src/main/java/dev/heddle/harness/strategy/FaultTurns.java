@@ -34,7 +34,7 @@ final class FaultTurns {
     }
 
     /**
-     * Returns an action of a fault's move, followed by those that happen at the same moment. Returns an empty list if
+     * Returns an action for a fault move, followed by any simultaneous actions. Returns an empty list if
      * no action is possible.
      *
      * @param count the positive result of {@link Move#count}

@@ -33,14 +33,14 @@ import java.util.stream.Stream;
  * <p>Most failures of distributed systems need at most three events (Yuan et al., OSDI 2014). Often a fault must strike
  * while the system is still dealing with an earlier one. Independently timed faults rarely do that, and if they are
  * frequent, so few nodes keep running that the properties hold vacuously. Here, each fault or repair follows the one
- * before it after a very short gap or within the reaction time. Then the consequences are given time to appear.
+ * before it after a very short gap or within the reaction time. A quiet period then lets the consequences play out.
  */
 public final class FewFaults {
     /** The faults that this class injects. */
     private static final List<FaultKind> SERIOUS =
             List.of(Crash.KIND, Outage.KIND, Shutdown.KIND, PartitionFault.KIND, Faults.PAUSE);
 
-    /** The fraction of executions that have few faults, if the target has a reaction time. */
+    /** The fraction of executions that use this plan, if the target has a reaction time. */
     private static final double SHARE = 2.0 / 3;
     private static final int MIN_FAULTS = 2;
     private static final int MAX_FAULTS = 4;
@@ -154,7 +154,7 @@ public final class FewFaults {
                 .collect(Collectors.toSet()));
     }
 
-    /** Returns the end of the aftermath, in nanoseconds since the system became ready. */
+    /** Returns the end of the quiet period after the last fault, in nanoseconds since the system became ready. */
     public long nanos() {
         return nanos;
     }
@@ -211,7 +211,10 @@ public final class FewFaults {
         return faults;
     }
 
-    /** Ends one of the active faults. If the repair also ends others, they start again, like a flapping link. */
+    /**
+     * Ends one of the active faults. If the repair also ends other faults, those are injected again, like a flapping
+     * link.
+     */
     private List<ExternalAction> repair(World world) {
         List<ExternalAction> repairable = open.stream().filter(fault -> fault.repair().possible(world)
                 && (!(fault.repair() instanceof Recover) || settings.restarts())).toList();

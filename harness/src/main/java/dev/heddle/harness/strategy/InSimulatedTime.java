@@ -34,9 +34,9 @@ public final class InSimulatedTime implements Strategy {
 
     private final Strategy strategy;
     private final Rng rng;
-    /** The times between two interventions in this execution. */
+    /** The distribution of the time between interventions in this execution. */
     private final LogUniform pauses;
-    /** The numbers of events between two interventions in this execution. */
+    /** The distribution of the number of events between interventions in this execution. */
     private final LogUniform distances;
     /** The fraction of gaps that are measured in events instead of time. */
     private final double byEvents;

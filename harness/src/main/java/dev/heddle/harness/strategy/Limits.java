@@ -16,10 +16,10 @@ public record Limits(long deliveries, long nanos, int rounds) {
     /** The default maximum number of deliveries, for targets without a time limit. */
     public static final int DEFAULT_DELIVERIES = 500;
 
-    /** The limits of a target that sets none. */
+    /** The limits used if a target does not set any. */
     public static final Limits DEFAULT = ofDeliveries(DEFAULT_DELIVERIES);
 
-    /** The minimum delivery limit if there is a time limit. It only ends executions in which time barely advances. */
+    /** The lowest delivery limit for time-limited executions. It only ends executions in which time barely advances. */
     private static final long SAFETY_DELIVERIES = 200_000;
     private static final long SAFETY_DELIVERIES_PER_MILLISECOND = 2;
 

@@ -21,7 +21,7 @@ import java.util.Set;
 final class Mix {
     /** The fraction of executions in which no fault happens at all. */
     private static final double FAULT_FREE = 0.3;
-    /** The fraction of the other executions in which a kind of fault happens. */
+    /** The fraction of the remaining executions in which a given kind of fault is enabled. */
     private static final double PRESENT = 0.6;
 
     /**

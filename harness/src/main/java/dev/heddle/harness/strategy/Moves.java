@@ -15,7 +15,7 @@ import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The moves without faults: deliveries, timers and tasks. */
+/** The non-fault moves: deliveries, timers and tasks. */
 final class Moves {
     /** The probability that a timer expires early, if that makes a difference. */
     private static final double EXPIRES_EARLY = 0.5;

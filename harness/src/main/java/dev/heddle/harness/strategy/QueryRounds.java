@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The sender of a goal's queries, which are sent in the second half of its allotted time. Earlier replies could come
- * from a node whose state the recovering system is about to discard. A query may be lost or get a stale reply, so there
- * are several rounds.
+ * The sender of a goal's queries, which are sent in the second half of the goal's allotted time. Earlier replies could
+ * come from a node whose state the recovering system is about to discard. A query may be lost or get a stale reply, so
+ * there are several rounds.
  */
 final class QueryRounds {
     private static final int ROUNDS = 4;

@@ -86,11 +86,11 @@ public final class RandomDeviations implements Deviations.Chooser {
     private static final double TOLERATED_NANOS = 40e6;
 
     /**
-     * The lateness of shorter timers counts towards the total wait time, because a spinning thread has thousands of
-     * them.
+     * Delays added to timers shorter than this count towards the total wait time, because a spinning thread arms
+     * thousands of them.
      */
     private static final long SHORT_TIMER_NANOS = 1_000_000;
-    /** The fraction of the time spent not waiting that is subtracted from the total wait time. */
+    /** The rate at which the total wait time decreases while nothing is waiting. */
     private static final double RECOVERY = 0.1;
 
     /** The reasons why running code stops. They determine how long it waits. */
@@ -123,14 +123,14 @@ public final class RandomDeviations implements Deviations.Chooser {
     /** Null if the test has stalls instead. */
     private SlowActors slowActors;
 
-    /** The reason for the next resumption. */
+    /** The reason why the running code last stopped, which determines when it resumes. */
     private Stop stop = Stop.PREEMPTED;
 
     private long stallEndNanos;
     private double waitedNanos;
     private long waitsUntilNanos;
 
-    /** The number of messages, timers and tasks at the last operation. */
+    /** The number of messages, timers and tasks created as of the last operation. */
     private int created;
 
     /** @param test returns a number that changes when the next test begins */
@@ -179,7 +179,7 @@ public final class RandomDeviations implements Deviations.Chooser {
                 case PREEMPTED -> PREEMPTION_MICROS.next(rng);
             };
         }
-        // The futures of an actor run independently of its mailbox, so they count as another actor.
+        // An actor's futures run independently of its mailbox, so they count as a separate actor.
         String actor = pending.receiver().name() + (pending.label().equals(Task.FUTURE) ? " Future" : "");
         if (slowActors != null) {
             return slowActors.nextWaitMicros(actor);

@@ -25,9 +25,9 @@ final class RandomStrategy implements Strategy {
     private Mix.Weighted[] moves;
     /** The weight of each move if it is possible now, otherwise 0. Null before the first choice. */
     private double[] chances;
-    /** The number of actions of each move that are possible now. */
+    /** The number of currently possible actions for each move. */
     private int[] counts;
-    /** The actions that follow at the same moment. */
+    /** The remaining actions that happen at the same instant. */
     private final Deque<Action> atOnce = new ArrayDeque<>();
     private int booted;
 

@@ -113,7 +113,7 @@ public final class RecoveryPhaseStrategy implements Strategy {
         return null;
     }
 
-    /** Returns the extra deliveries for heartbeats and gossip: one for each simulated millisecond so far. */
+    /** Returns the extra deliveries allowed for heartbeats and gossip: one for each simulated millisecond so far. */
     private long periodicDeliveries(World world) {
         long millis = TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - beginNanos);
         return world.simulated() ? Math.min(millis, MAX_PERIODIC_DELIVERIES) : 0;
@@ -150,7 +150,10 @@ public final class RecoveryPhaseStrategy implements Strategy {
         return due;
     }
 
-    /** Sets the number of probes before the next timer. A round covers all nodes, since only one of them may reply. */
+    /**
+     * Sets the number of probes before the next timer. A round covers all nodes, since perhaps only one of them will
+     * reply.
+     */
     private void planProbes(World world, long dueNanos) {
         if (probes < probed.size() + EAGER_PROBES) {
             probesLeft = 1;

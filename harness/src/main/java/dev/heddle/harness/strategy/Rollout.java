@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * back, midway or after the last node.
  */
 public final class Rollout implements Strategy {
-    /** The minimum time for which all nodes are serving between two steps. A passing search reports this limit. */
+    /** The minimum time that all nodes must be serving between rollout steps. A passing search reports this limit. */
     public static final int MIN_GAP_SECONDS = 20;
 
     /** The fraction of executions with a rollout. Some properties are checked only in executions without faults. */
@@ -75,8 +75,8 @@ public final class Rollout implements Strategy {
         }
         long at = Math.max(now, dueNanos);
         boolean due = at < world.time().nextNanos() && at - now < end.nanos() - world.readiness().elapsedNanos();
-        // Only the next event or the end can be discarded: the other strategy will choose those again, unlike a command
-        // or a fault.
+        // Override the other strategy only if it chose the next due event or the end, which it will choose again. A
+        // command or a fault would be lost.
         if (!due || other instanceof Intervention timed && !(timed.action() instanceof Settle)) {
             return other;
         }

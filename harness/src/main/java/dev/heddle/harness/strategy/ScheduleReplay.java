@@ -173,7 +173,7 @@ public final class ScheduleReplay implements Strategy {
         return List.copyOf(skipped);
     }
 
-    /** Returns the number of events that were performed, skipped or not possible so far. */
+    /** Returns the number of events processed so far, including skipped and impossible ones. */
     public int reached() {
         return next;
     }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * but not before the recovery time has passed, because the properties can hold while the system is still recovering.
  */
 public final class WithRounds implements Strategy {
-    /** The time for the last probes and queries of a recovery phase to arrive. */
+    /** The time allowed for the last probes and queries of a recovery phase to arrive. */
     private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Limits limits;

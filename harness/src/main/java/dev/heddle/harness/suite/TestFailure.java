@@ -134,7 +134,7 @@ public record TestFailure(String type, String message, String location, List<Str
         return type.equals(DataRace.INVARIANT);
     }
 
-    /** Returns the first of the {@linkplain #lines lines}, without calling an exceeded limit a livelock. */
+    /** Returns the first of the {@linkplain #lines lines}, omitting the livelock label if a limit was exceeded. */
     public String neutralLine() {
         return type.equals(LIVELOCK) ? message : text(type, message);
     }

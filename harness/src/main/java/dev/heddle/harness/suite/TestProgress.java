@@ -78,7 +78,7 @@ public final class TestProgress {
         if (deadlock != null) {
             deadlocks.put(test, deadlock);
         }
-        // A test may skip itself because a blocked call failed.
+        // A test may be skipped because a blocked call failed.
         if (denial != null && (status != TestResult.Status.PASSED || fatal != null)
                 && (deniedNow || thrown != null && UncontrolledBehavior.isRefusal(thrown))) {
             refused(denial);
@@ -204,7 +204,7 @@ public final class TestProgress {
         return lastWorkStep >= 0;
     }
 
-    /** Returns the tests during which, or during whose set-up, anything could run concurrently with the test thread. */
+    /** Returns the tests in which other code could run concurrently with the test thread, including during setup. */
     public synchronized Set<String> concurrentTests() {
         return Set.copyOf(concurrent);
     }

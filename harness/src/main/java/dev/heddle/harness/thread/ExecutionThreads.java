@@ -58,7 +58,7 @@ public final class ExecutionThreads {
     private Consumer<Runnable> context;
     private BooleanSupplier step;
     private Runnable beforeEnd;
-    /** The thread that takes over as soon as the running code has returned, or null. */
+    /** The thread that takes over as soon as the running code returns, or null. */
     private Waiter next;
     private Runnable atEndOfStep;
     private Throwable thrown;

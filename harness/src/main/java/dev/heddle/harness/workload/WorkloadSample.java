@@ -25,7 +25,8 @@ public final class WorkloadSample {
         try {
             return Stream.ofNullable(command.get()).map(Workload.Draw::text);
         } catch (HookError e) {
-            // The scenario may allow fewer commands. If an execution draws this command, it reports the error.
+            // The scenario may support fewer commands than the sample draws. If an execution draws this command, it
+            // reports the error.
             return Stream.empty();
         }
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class Census {
 
-    /** A timer that is due later than this is not expected to release anything. */
+    /** A timer that is due further in the future than this is not expected to release anything. */
     public static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private static final int FIRST_PRUNING = 256;

@@ -66,7 +66,9 @@ final class ClientHistory {
         }
     }
 
-    /** Returns an operation's number: the same as before if the client repeats a non-null name, else a new one. */
+    /**
+     * Returns the existing operation number if the client has used this non-null name before, otherwise a new number.
+     */
     private int operation(Endpoint client, String name) {
         int number = operations;
         if (name != null) {

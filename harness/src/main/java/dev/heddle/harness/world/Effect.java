@@ -8,7 +8,7 @@ public interface Effect extends Action {
     /** Performs the action. Called by {@link World#apply} only. */
     void applyTo(World world);
 
-    /** Returns true for a fault that counts towards the {@linkplain ServerFaults#share share of the servers}. */
+    /** Returns true for a fault that counts towards the {@linkplain ServerFaults#share server fault fraction}. */
     default boolean hitsServers(World world) {
         return false;
     }

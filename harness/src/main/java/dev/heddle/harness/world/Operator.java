@@ -82,7 +82,7 @@ public final class Operator {
         node.handle(null);
     }
 
-    /** Ends the recovery phase, so that faults can happen again. The limits count from now. */
+    /** Ends the recovery phase, so that faults can happen again. Limits are measured from this point. */
     public void beginRound() {
         world.recoveryPhase().clear();
         world.readiness().set(true);

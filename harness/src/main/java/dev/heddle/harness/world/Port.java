@@ -263,12 +263,15 @@ public final class Port {
         remark(new Remark(Remark.Topic.SERVER, servers.get(product)));
     }
 
-    /** Returns the products that this execution {@link #dependsOn}, like {@code postgresql-15}, by product. */
+    /**
+     * Returns the products that this execution {@link #dependsOn}, such as {@code postgresql-15}, keyed by product
+     * name.
+     */
     public SortedMap<String, String> servers() {
         return Collections.unmodifiableSortedMap(servers);
     }
 
-    /** Returns false after the first fault. The target may drop messages then, and need not report them. */
+    /** Returns false after the first fault. From then on, the target may drop messages without reporting them. */
     public boolean faultFree() {
         return failures.faultFree();
     }

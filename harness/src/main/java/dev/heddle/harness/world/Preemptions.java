@@ -33,12 +33,10 @@ public final class Preemptions {
      */
     private static final double UNSHARED_FACTOR = 0.1;
 
-    /**
-     * The number of operations at one location in one step after which preemptions there become rarer, as in a loop.
-     */
+    /** Preemptions at a location become rarer once a step has reached it this many times, as happens in a loop. */
     private static final int FEW_OPERATIONS = 4;
     /**
-     * The maximum number of additional preemptions in an execution that are aimed at conflicts, and the range of their
+     * The per-execution limit on extra preemptions that target conflicting accesses, and the range of their
      * probability at a new location.
      */
     private static final int MAX_AIMED = 24;

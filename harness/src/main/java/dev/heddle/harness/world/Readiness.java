@@ -44,7 +44,7 @@ public final class Readiness {
         return reached;
     }
 
-    /** Returns true while some node that is not reserved has never started. */
+    /** Returns true while any unreserved node has yet to start. */
     public boolean booting() {
         return nodes.stream().anyMatch(node -> node.incarnation() == 0 && !node.reserved());
     }

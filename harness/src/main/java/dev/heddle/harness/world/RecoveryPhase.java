@@ -50,7 +50,7 @@ public final class RecoveryPhase {
         return begun() && !passed;
     }
 
-    /** Begins the recovery phase. Clears all faults, including pending disk errors, except severed links. */
+    /** Begins the recovery phase. Clears all faults and pending disk errors, but does not restore severed links. */
     public void begin(long nowNanos, long lengthNanos) {
         pendingEvents.network().healAll();
         for (Node node : nodes) {

@@ -6,7 +6,7 @@ import dev.heddle.harness.delivery.Node;
  * The fault settings for {@linkplain Node#isServer servers}.
  *
  * @param share the fraction of each kind of fault that goes to the servers as a whole
- * @param losePower false if servers are only killed, because they do not promise to survive a power loss
+ * @param losePower false if servers are only killed, because they are not guaranteed to survive a power loss
  */
 public record ServerFaults(double share, boolean losePower) {
     public static final ServerFaults DEFAULT = new ServerFaults(0.1, false);

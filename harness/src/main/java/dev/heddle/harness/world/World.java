@@ -287,7 +287,7 @@ public final class World {
         return pendingEvents.time();
     }
 
-    /** Returns the model of a world whose time is {@linkplain #simulated simulated}. */
+    /** Returns the time model. Valid only if time is {@linkplain #simulated simulated}. */
     public SimulatedTime time() {
         return (SimulatedTime) model();
     }

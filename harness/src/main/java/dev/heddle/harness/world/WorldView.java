@@ -109,7 +109,7 @@ public final class WorldView implements Cluster {
         return world.failures.lastFaultNanos();
     }
 
-    /** Returns the failure of the step. Its absence also counts as data. */
+    /** Returns the step's failure. Even a null result counts as data for the monitor to check. */
     @Override
     public Failure failure() {
         return record(world.failures.failure(), true);

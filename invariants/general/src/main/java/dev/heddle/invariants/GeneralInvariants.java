@@ -48,8 +48,8 @@ public final class GeneralInvariants {
     }
 
     /**
-     * Returns {@code no-progress}: a system without faults that runs fairly leaves no client waiting. For scenarios
-     * that {@code settle}.
+     * Returns {@code no-progress}: a fault-free, fairly scheduled system leaves no client waiting. For scenarios
+     * with a recovery phase.
      *
      * @param progress accepts the replies that count. If the scenario has a probe, some node must send such a reply
      *     within the scenario's recovery time; without a probe, every command in a fault-free execution must receive
@@ -59,7 +59,7 @@ public final class GeneralInvariants {
         return new NoProgress(progress, false);
     }
 
-    /** Returns {@code no-progress} in a stricter form: a probe does not replace the replies to the other commands. */
+    /** Returns {@code no-progress} in a stricter form: commands need replies even if the scenario has a probe. */
     public static Invariant eachCommandAnswered() {
         return new NoProgress(reply -> true, true);
     }

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * An invariant that detects a client still waiting for a reply after the system has run fairly and without faults.
+ * An invariant that detects a client still waiting for a reply after the system has run with fair scheduling and no
+ * faults.
  *
  * <p>Checked only at the end of the recovery phase. If the scenario has a probe, at least one of the probes sent must
  * be answered as promised. Without a probe, every command must be answered, provided that no fault has happened since
@@ -115,7 +116,8 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
                 lastProbe = probe ? event : lastProbe;
                 if (event.operation() == operations.size()) {
                     operations.add(event);
-                    // Only one of the probes needs a reply, and the queries of other properties get too little time.
+                    // Mark these as answered: only one probe needs a reply, and other properties' queries are sent too
+                    // late to require one.
                     answered.set(event.operation(), probe || late);
                 }
             } else if (progress.test(event.text())) {

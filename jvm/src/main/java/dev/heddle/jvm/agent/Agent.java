@@ -52,7 +52,7 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 
 /** The agent that rewrites the JDK's classes, once per JVM. The JVM calls this class if Heddle's jar is its agent. */
 public final class Agent {
-    /** The file handlers. Each thread calls them when it loads a class. */
+    /** The handlers for file operations. Any thread that loads a class calls them. */
     private static final List<Class<?>> FILES = List.of(ArchiveCalls.class, AttributeCalls.class, ChannelCalls.class,
             FileCalls.class, PathCalls.class, StreamCalls.class, WatchCalls.class);
 
@@ -91,7 +91,10 @@ public final class Agent {
         shareWithMockito();
     }
 
-    /** Gives classes their hashes before other code asks for them and gets values that differ between runs. */
+    /**
+     * Assigns identity hashes to loaded classes before other code can trigger JVM-generated hashes, which differ
+     * between runs.
+     */
     private static void hashLoadedClasses() {
         for (Class<?> type : jvm.getAllLoadedClasses()) {
             IdentityHashes.assignByName(type);

@@ -21,7 +21,7 @@ public final class Directory extends Inode {
     private final RealFiles real;
     private final Map<String, Inode> entries = new TreeMap<>();
 
-    /** The names for which the real directory no longer matters. */
+    /** The names that no longer need to be looked up in the real directory. */
     private final Set<String> known = new HashSet<>();
 
     Directory(RealFiles real) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class FileContent {
     static final int PAGE_BYTES = 4096;
 
-    /** The number of bytes that a disk writes completely or not at all. */
+    /** The number of bytes that a disk writes atomically. */
     static final int SECTOR_BYTES = 512;
 
     private static final byte[] ZEROS = new byte[PAGE_BYTES];
@@ -170,7 +170,10 @@ final class FileContent {
         smallestSize = size;
     }
 
-    /** Loses all, some or none of the changes since the last {@link #force}. Returns true if reads see a difference. */
+    /**
+     * Discards all, some or none of the changes since the last {@link #force}. Returns true if the visible contents
+     * changed.
+     */
     boolean losePower(Rng rng) {
         unmap();
         long sizeBefore = size;
@@ -205,7 +208,7 @@ final class FileContent {
             byte[] page = page(number).clone();
             for (int offset = 0; offset < PAGE_BYTES; offset += SECTOR_BYTES) {
                 long start = number * PAGE_BYTES + offset;
-                // The sector in which the appended bytes begin was written if any appended bytes survived.
+                // If any appended bytes survived, the sector in which they start must have been written.
                 boolean hasAppended = newSize > overwritten && start + SECTOR_BYTES > overwritten;
                 if (start < overwritten && !hasAppended && rng.chance(0.5)) {
                     System.arraycopy(stored.getOrDefault(number, ZEROS), offset, page, offset,

@@ -17,7 +17,10 @@ public final class MappedMemory {
     /** The space reserved for a file that grows and is mapped again, as a multiple of its size. */
     private static final int GROWTH = 4;
 
-    /** Real mappings are page-aligned. A simulated mapping is offset by this many bytes, which identifies it. */
+    /**
+     * Real mappings are page-aligned. A simulated mapping is offset by this many bytes, so its address identifies it as
+     * simulated.
+     */
     private static final int MARK = 512;
 
     private static final List<MappedMemory> UNUSED = new ArrayList<>();

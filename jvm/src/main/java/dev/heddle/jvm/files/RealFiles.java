@@ -33,7 +33,7 @@ final class RealFiles {
 
     private final SimulatedFileSystem files;
 
-    /** An access to real files. */
+    /** An operation on real files. */
     private interface Access<T> {
         T run() throws IOException;
     }

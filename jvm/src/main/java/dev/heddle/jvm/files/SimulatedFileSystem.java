@@ -31,7 +31,7 @@ public final class SimulatedFileSystem {
     /** The size of the disk. */
     public static final long TOTAL_BYTES = 500L << 30;
 
-    /** The permissions that new files do not get. */
+    /** The permission bits that are cleared for new files. */
     private static final int UMASK = 022;
 
     private static final String WORKING_DIRECTORY = Path.of("").toAbsolutePath().toString();
@@ -314,7 +314,7 @@ public final class SimulatedFileSystem {
         mappedFiles.stream().filter(Objects::nonNull).forEach(file -> file.content().unmap());
     }
 
-    /** Loses some of the changes that were not forced. Returns a line for each affected file. */
+    /** Simulates a power loss by discarding some unforced changes. Returns a line for each affected file. */
     public List<String> losePower(long draw) {
         return writeBack.losePower(draw);
     }

@@ -107,7 +107,9 @@ final class WriteBack {
         }
     }
 
-    /** Loses some of the changes. Returns a line for each affected file, sorted by path. */
+    /**
+     * Simulates a power loss by discarding some of the changes. Returns a line for each affected file, sorted by path.
+     */
     List<String> losePower(long seed) {
         expire();
         Map<String, String> losses = new TreeMap<>();

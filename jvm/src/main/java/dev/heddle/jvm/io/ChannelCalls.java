@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The system calls behind {@link FileChannel} and {@link java.nio.MappedByteBuffer}. */
 public final class ChannelCalls {
-    /** The result with which a kernel fast path tells the JDK to copy the bytes itself. */
+    /** The return value that tells the JDK to copy the bytes itself instead of using a kernel fast path. */
     static final int UNSUPPORTED_CASE = -6;
 
     /** The class that declares these methods up to Java 19, and from Java 20 on. */
@@ -204,7 +204,7 @@ public final class ChannelCalls {
         return MappedMemory.isSimulated(address);
     }
 
-    /** Keeps the memory, which belongs to the file until the execution ends. */
+    /** Leaves the memory allocated, because it belongs to the file until the execution ends. */
     @Intercept.Native(value = CHANNEL + "unmap0" + NEW + "unmap0", when = "beginsMapping")
     public static int unmap() {
         return 0;

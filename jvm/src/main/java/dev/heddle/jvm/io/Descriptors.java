@@ -53,7 +53,7 @@ public final class Descriptors {
         return usesFiles() && !Carrier.current().fileOwner().machine().files().isLibrary(path);
     }
 
-    /** Returns the file system of the calling code, which {@link #usesFiles}. */
+    /** Returns the file system of the calling code. Requires {@link #usesFiles} to be true. */
     static SimulatedFileSystem files() {
         requireAlive();
         Carrier carrier = Carrier.current();

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The system calls through which {@code java.nio.file} opens, names and lists files. A path is the address of a string.
+ * The system calls through which {@code java.nio.file} opens, names and lists files. Each path is passed as the address
+ * of a string.
  */
 public final class PathCalls {
     static final String CALL = "sun.nio.fs.UnixNativeDispatcher.";

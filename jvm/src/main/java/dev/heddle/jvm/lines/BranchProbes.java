@@ -31,7 +31,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 public final class BranchProbes implements Opcodes {
 
-    /** A longer method needs its remaining space for the rewriting that the simulation depends on. */
+    /** A class with a longer method gets no probes, to leave room for the rewriting that the simulation depends on. */
     private static final int MAX_INSTRUCTIONS = 10_000;
     private static final String SELF = Type.getInternalName(BranchProbes.class);
     private static final String FLAGS = "(Ljava/lang/Class;I)[Z";

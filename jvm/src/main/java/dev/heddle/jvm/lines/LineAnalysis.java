@@ -91,7 +91,7 @@ public final class LineAnalysis {
             try {
                 analyzer.analyzeClass(bytes, name);
             } catch (IOException unfit) {
-                // Such a class has no probes either, so nothing is known about its lines.
+                // A class that cannot be analyzed has no probes either, so nothing is known about its lines.
             }
         });
         Map<String, List<IClassCoverage>> byFile = coverage.getClasses().stream()

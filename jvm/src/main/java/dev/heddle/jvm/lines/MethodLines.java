@@ -10,7 +10,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The source lines of methods, as class files list them. */
+/** The source lines of methods, as recorded in class files. */
 public final class MethodLines {
     private MethodLines() {}
 

@@ -9,7 +9,7 @@ import dev.heddle.jvm.rewriting.Intercept;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
-/** The clocks. They show simulated time in a simulation. */
+/** The clock interceptions. They return simulated time within a simulation. */
 public final class ClockCalls {
     private ClockCalls() {}
 

@@ -76,7 +76,7 @@ public final class GeneratedClasses {
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             Throwable cause = e.getCause();
             boolean isValid = cause instanceof MethodTooLargeException || cause instanceof ClassTooLargeException;
-            // The JVM reports an invalid class in its own way.
+            // Leave invalid classes for the JVM to report.
             return isValid ? Carrier.refuseClass(cause) : bytes;
         }
     }

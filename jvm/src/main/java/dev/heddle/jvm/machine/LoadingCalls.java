@@ -54,8 +54,8 @@ public final class LoadingCalls {
     }
 
     /**
-     * Returns true if the classpath under test has the same bytes for a class as an application-created loader. Plugin
-     * systems load Akka through such a loader. If that loader defined the class, it would not be woven, and each
+     * Returns true if a class has identical bytes on the classpath under test and in an application-created loader.
+     * Plugin systems load Akka through such a loader. If that loader defined the class, it would not be woven, and each
      * process would have to load it again.
      */
     public static boolean hasWovenCopy(URLClassLoader loader, String name) {

@@ -46,7 +46,7 @@ public final class MetricCalls {
         return 2 + Math.floorMod(Mix64.mix(process().statics().seed()), MAX_PID);
     }
 
-    /** Returns no processes, because a machine runs only one. */
+    /** Reports no other processes, because a machine runs only one. */
     @Intercept.Body({"java.lang.ProcessHandleImpl.children", "java.lang.ProcessHandleImpl.descendants"})
     public static Object otherProcesses() {
         return Stream.empty();
@@ -89,7 +89,7 @@ public final class MetricCalls {
         return TimeUnit.NANOSECONDS.toMillis(process().uptimeNanos());
     }
 
-    /** Returns no options, collectors or memory pools, because they depend on how Heddle's own JVM was started. */
+    /** Reports no JVM options, collectors or memory pools, because they depend on how Heddle's own JVM was started. */
     @Intercept.Body({RUNTIME + "getInputArguments?", FACTORY + "getGarbageCollectorMXBeans?",
         FACTORY + "getMemoryPoolMXBeans?", FACTORY + "getMemoryManagerMXBeans?"})
     public static Object none() {

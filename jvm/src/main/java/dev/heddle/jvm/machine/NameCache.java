@@ -45,7 +45,8 @@ final class NameCache {
         waitUninterruptibly(lookup.nanos());
         InetAddress address = lookup.address();
         long seconds = address == null ? negativeSeconds : positiveSeconds;
-        // A node may claim a name later that would exist from the start in a real deployment.
+        // Do not cache unknown names: a node may register the name later, whereas in a real deployment it would exist
+        // from the start.
         if (address != null || lookup.failed()) {
             entries.put(name, new Entry(lookup,
                     seconds < 0 ? Long.MAX_VALUE : process.uptimeNanos() + TimeUnit.SECONDS.toNanos(seconds)));

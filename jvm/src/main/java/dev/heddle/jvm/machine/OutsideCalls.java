@@ -89,7 +89,7 @@ public final class OutsideCalls {
         }
     }
 
-    /** Blocks RMI, whose threads, connections and object table all processes would share. */
+    /** Blocks RMI, because all processes would share its threads, connections and object table. */
     @Intercept.BeforeBody({"sun.rmi.transport.LiveRef.exportObject?", "sun.rmi.transport.LiveRef.getChannel?"})
     public static void beforeRemoteObject() throws IOException {
         if (ThreadCalls.runsNode()) {
@@ -97,7 +97,7 @@ public final class OutsideCalls {
         }
     }
 
-    /** Returns no console, as in a container without a terminal. */
+    /** Reports that there is no console, as in a container without a terminal. */
     @Intercept.Body(value = "java.lang.System.console", when = "runsNode")
     public static Object console() {
         return null;

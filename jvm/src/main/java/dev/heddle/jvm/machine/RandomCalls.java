@@ -33,7 +33,7 @@ public final class RandomCalls {
     }
 
     /**
-     * Marks a new generator as unseeded. A real seed would not do, because the generator may be kept for later
+     * Marks a new generator as unseeded. A real seed would not work, because the generator may be kept for later
      * executions. The constructor XORs the result with the clock, which leaves {@link #UNSEEDED}.
      */
     @Intercept.Body("java.util.Random.seedUniquifier")

@@ -81,17 +81,15 @@ public final class StaticCalls {
         return state == null ? real : state.value("drivers", CopyOnWriteArrayList::new);
     }
 
-    /**
-     * Returns false until the process has looked for drivers. Each process looks for drivers when it first needs one.
-     */
+    /** Returns false until the process has loaded its JDBC drivers, which it does when it first needs one. */
     @Intercept.Read("java.sql.DriverManager.driversInitialized")
     public static boolean hasDrivers(boolean real) {
         StaticState state = state();
-        // The JDK reads the field twice before it looks, once with and once without a lock.
+        // The JDK reads the field twice before loading drivers, once with and once without a lock.
         return state == null ? real : state.next("driversInitialized") > 1;
     }
 
-    /** Returns the process's own server, because all processes register their beans under the same names. */
+    /** Returns the process's own MBean server, because all processes register their beans under the same names. */
     @Intercept.Call(value = "java.lang.management.ManagementFactory.getPlatformMBeanServer",
             by = Intercept.Callers.CODE_UNDER_TEST)
     public static MBeanServer beanServer() {

@@ -22,7 +22,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * The JDK's static TLS state for each process of a scenario. Each of its trust stores also contains the certificate
+ * The JDK's static TLS state for each process of a scenario. Every trust store also contains the certificate
  * authority from {@link Certificates}. The default store has no other authority, because no real server can be reached.
  */
 public final class TlsCalls {

@@ -169,7 +169,7 @@ public final class Connection implements Impairments.Flow {
         retransmission.userTimeoutSeconds = (millis + 999L) / 1000;
     }
 
-    /** Returns the client's node if this connection leads to a {@linkplain Node#isService service}, or else null. */
+    /** Returns the client's node if this connection is to a {@linkplain Node#isService service}, otherwise null. */
     Node serviceClient() {
         return server() != null && server().isService() ? client() : null;
     }
@@ -260,7 +260,10 @@ public final class Connection implements Impairments.Flow {
         });
     }
 
-    /** Returns true if an {@linkplain Impairment#isImmediate immediate} impairment can hit this client's end. */
+    /**
+     * Returns true if an {@linkplain Impairment#isImmediate immediate} impairment can affect this end, which must be
+     * the client's.
+     */
     boolean isSubjectTo(Impairment immediate) {
         return isClient() && established && !isOver() && path.isClear() && port.impairments().reach(node, peerNode)
                 && (immediate != Impairment.FORGET_IDLE
@@ -317,7 +320,7 @@ public final class Connection implements Impairments.Flow {
                 idleSeconds > 0 ? Clause.of(", after %s without traffic", idleSeconds + "s") : "");
     }
 
-    /** Applies a change that shows the peer is alive. */
+    /** Applies an update from the peer, which proves that the peer is alive. */
     private void hear(Runnable update) {
         if (!isExternal()) {
             node.host().reachPeer();

@@ -25,7 +25,7 @@ final class DelayLine {
     /** Schedules a delivery after a delay, but not before those that were added earlier. */
     void add(long delayNanos, Runnable arrives) {
         held.add(new Held(port.nowNanos() + delayNanos, arrives));
-        // A receiver crash removed the timer.
+        // The timer is lost if the receiver crashes.
         if (timer == null || !timer.armed()) {
             release();
         }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * The names and addresses of one execution. A node starts with an address like {@code 10.0.0.1}, and a service host
- * with one like {@code 10.1.0.1}. After its first move, a host is in {@code 10.101.0.0/16}, and so on.
+ * with one like {@code 10.1.0.1}. After its first address change, a host is in {@code 10.101.0.0/16}, and so on.
  */
 public final class Hosts {
     /** The second byte of the initial node and service addresses. */
@@ -19,7 +19,7 @@ public final class Hosts {
     private static final int SERVICES = 1;
     private static final int MOVED = 100;
 
-    /** @param owner the node whose moves the host follows, or null */
+    /** @param owner the node whose address changes the host follows, or null */
     private record Host(int network, int number, Node owner) {}
 
     /** A host's current or former address. */
@@ -102,7 +102,7 @@ public final class Hosts {
                 .map(Host::owner);
     }
 
-    /** Returns true if a host has moved away from an address. */
+    /** Returns true if an address is the former address of a host. */
     boolean isVacated(InetAddress address) {
         Lease lease = leases.get(address);
         return lease != null && lease.host.owner != null && lease.host.owner.host().moves() != lease.moves;

@@ -31,7 +31,7 @@ final class NetworkPath {
         return node == null ? 0 : node.host().moves();
     }
 
-    /** Returns the state for segments sent to a node. Nothing responds at an address that the node has left. */
+    /** Returns the state for segments sent to a node. Nothing responds at the node's former addresses. */
     State towards(Node node) {
         return moves(node) == (node == server ? serverMoves : clientMoves) ? state : State.DARK;
     }

@@ -22,7 +22,7 @@ final class Segment extends Packet {
     private static final int MAX_LINE_BYTES = 300;
     private static final byte[] NO_DATA = {};
 
-    /** The gap between the pieces of a write. The receiver's thread gets its turn within it. */
+    /** The gap between the pieces of a write. It gives the receiver's thread time to run. */
     private static final long SPLIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     /** The time for which Nagle's algorithm holds a write back if the acknowledgement is delayed. */
     private static final long JOIN_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
@@ -37,7 +37,7 @@ final class Segment extends Packet {
     private final Connection sender;
     private final Runnable arrives;
     private byte[] data = NO_DATA;
-    /** The request or reply that the data starts or completes, or null if it is unknown. */
+    /** The name of the request or reply that the data starts or completes, or null if it is unknown. */
     private String name;
     private boolean http;
     private boolean call;
@@ -49,7 +49,7 @@ final class Segment extends Packet {
         this.arrives = arrives;
     }
 
-    /** @param name the request or reply according to a {@link Wiretap} or a service, or null */
+    /** @param name the request or reply name supplied by a {@link Wiretap} or a service, or null */
     static Segment ofData(Connection sender, byte[] data, String name, Runnable arrives) {
         Segment segment = new Segment(sender, Kind.DATA, arrives);
         Matcher line = HTTP.matcher(
@@ -218,7 +218,7 @@ final class Segment extends Packet {
         }
     }
 
-    /** Returns true unless the segment begins an HTTP request or response. Explanations show only those. */
+    /** Returns false only if the segment starts an HTTP request or response. Explanations omit all other segments. */
     @Override
     public boolean isInternal() {
         return !http;

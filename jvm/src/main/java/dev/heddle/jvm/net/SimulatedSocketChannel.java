@@ -39,7 +39,8 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
     public int readyOps() {
         Connection connection = state.connection;
         if (connection == null || connection.isHungUp()) {
-            // Linux reports a hang-up in both cases, and the JDK then selects the channel for all operations.
+            // Linux reports a hang-up for unconnected sockets too, and the JDK then selects the channel for all
+            // operations.
             return validOps();
         } else if (!connected) {
             return connection.isSettled() ? SelectionKey.OP_CONNECT : 0;

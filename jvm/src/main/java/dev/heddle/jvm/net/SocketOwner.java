@@ -24,7 +24,7 @@ public interface SocketOwner {
 
     /**
      * Called when the process connects to an address that {@linkplain TcpNetwork#mayBeReal may be real}. Returns true
-     * if no node can appear there later.
+     * if no node can use that address later.
      */
     boolean unknown(InetSocketAddress address);
 

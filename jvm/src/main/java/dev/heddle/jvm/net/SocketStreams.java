@@ -6,7 +6,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** The streams of a socket, which pass all bytes to one method. Closing a stream closes the socket. */
+/**
+ * The streams of a socket, each of which delegates to a single read or write method. Closing a stream closes the
+ * socket.
+ */
 final class SocketStreams {
 
     private SocketStreams() {}

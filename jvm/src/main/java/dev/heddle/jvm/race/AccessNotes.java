@@ -57,7 +57,7 @@ public final class AccessNotes {
         });
     }
 
-    /** Returns true if the current step has performed any access or operation. */
+    /** Returns true if the current step has performed any memory access or operation. */
     public boolean hasAny() {
         return step == steps.getAsLong();
     }

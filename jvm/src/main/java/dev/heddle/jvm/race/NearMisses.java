@@ -10,7 +10,7 @@ import java.util.Set;
 
 /**
  * The variables that several actors, tasks or threads have touched, and the source locations at which their accesses
- * conflict. A variable is a field, or all objects of a class.
+ * conflict. A variable represents either a field or all instances of a class.
  */
 public final class NearMisses {
 
@@ -51,7 +51,7 @@ public final class NearMisses {
         }
     }
 
-    /** @param shared the names of the variables that are known to be shared, to which this class adds */
+    /** @param shared the names of variables known to be shared; this class adds to the set */
     public NearMisses(Set<String> shared) {
         this.shared = shared;
     }

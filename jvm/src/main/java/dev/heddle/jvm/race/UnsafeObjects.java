@@ -32,7 +32,7 @@ public final class UnsafeObjects {
     /** The values of {@link #offsets} for classes that are not views. */
     private static final long UNSAFE_ITSELF = -1;
     private static final long OTHER = -2;
-    /** The number of earliest and latest objects per source location whose origin is kept. */
+    /** The number of oldest and of newest objects that are remembered for each allocation site. */
     private static final int KEPT = 64;
 
     /**

@@ -30,7 +30,10 @@ import org.objectweb.asm.tree.VarInsnNode;
  * The rewriter for the classes under test. It changes each class as much as its {@link Scope} requires. Thread-safe.
  */
 public final class ClassRewriter implements Opcodes {
-    /** The number of instructions within which the handler of a {@code synchronized} block releases its lock. */
+    /**
+     * The maximum number of instructions before the exception handler of a {@code synchronized} block releases its
+     * lock.
+     */
     private static final int RELEASE_DISTANCE = 4;
 
     private final Handlers handlers;
@@ -160,7 +163,10 @@ public final class ClassRewriter implements Opcodes {
         callSites.rewrite(type, method);
     }
 
-    /** Turns a synchronized method into a block, because no code can run before the JVM takes a method's lock. */
+    /**
+     * Turns a synchronized method into a synchronized block, because no code can run before the JVM takes a method's
+     * lock.
+     */
     private void synchronizeByBlock(ClassNode type, MethodNode method, boolean lockOfProcess) {
         method.access &= ~ACC_SYNCHRONIZED;
         boolean isStatic = Code.isStatic(method.access);
@@ -185,8 +191,8 @@ public final class ClassRewriter implements Opcodes {
     }
 
     /**
-     * Replaces each block's lock with the per-process lock, before the compiled code stores it for release at the end
-     * of the block.
+     * Replaces each synchronized block's lock with the per-process lock, before the compiled code stores it for release
+     * at the end of the block.
      */
     private void useLocksOfProcess(MethodNode method) {
         for (AbstractInsnNode enter : method.instructions.toArray()) {

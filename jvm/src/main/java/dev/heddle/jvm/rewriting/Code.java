@@ -155,7 +155,7 @@ final class Code implements Opcodes {
 
     /**
      * Returns true if the next expanded frame declares a variable as {@code Object}, so that it can hold any object.
-     * That is how javac and kotlinc declare the lock of a block.
+     * That is how javac and kotlinc declare the lock of a synchronized block.
      */
     static boolean isOnlyAnObject(VarInsnNode store) {
         AbstractInsnNode next = store;

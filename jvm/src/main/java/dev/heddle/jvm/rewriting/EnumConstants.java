@@ -20,8 +20,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * The transformation that lets each process construct an enum's constants for itself, although the constants keep their
- * identity.
+ * The transformation that lets each process construct an enum's constants separately, while preserving their identity.
  *
  * <p>The constants are allocated once. Each constructor gets a copy that is an ordinary method, and the enum's
  * initializer calls these copies on the existing objects. The fields of the constants are per-process, like the
@@ -46,7 +45,7 @@ public final class EnumConstants implements Opcodes {
         this.classes = classes;
     }
 
-    /** Returns true for an enum whose constants each process constructs, and for the bodies of these constants. */
+    /** Returns true for an enum whose constants are constructed per process, and for the bodies of these constants. */
     boolean belongsToProcess(String name) {
         ClassNode type = classes.scope(name).compareTo(Scope.LIBRARY) < 0 ? null : classes.outline(name);
         if (type == null || (type.access & ACC_ENUM) == 0) {
@@ -65,7 +64,10 @@ public final class EnumConstants implements Opcodes {
                         == type.fields.stream().filter(field -> (field.access & ACC_ENUM) != 0).count();
     }
 
-    /** Returns true for a compiler-generated switch table for such an enum. Creating the table initializes the enum. */
+    /**
+     * Returns true for a compiler-generated switch table for a per-process enum. Creating the table initializes the
+     * enum.
+     */
     boolean isSwitchTable(String name) {
         ClassNode type = classes.outline(name);
         MethodNode initializer =
@@ -92,7 +94,10 @@ public final class EnumConstants implements Opcodes {
         return name.startsWith(enumName) && classes.inherits(name, enumName);
     }
 
-    /** Returns true if the fields of a class never change, and are computed without a call or another class's field. */
+    /**
+     * Returns true if the fields of a class never change, and are computed without calling a method or reading another
+     * class's field.
+     */
     private boolean isPlain(ClassNode member, ClassNode type) {
         return member.fields.stream().allMatch(field -> (field.access & ACC_SYNTHETIC) != 0
                 || (field.access & ACC_FINAL) != 0 && !field.desc.startsWith("["))

@@ -14,7 +14,7 @@ public final class Handlers {
     /** The field access flags. */
     public static final int WRITES = 1;
     public static final int VOLATILE = 2;
-    /** The string that replaces the method name if a collection is the argument of a call that reads it. */
+    /** The placeholder method name used when a collection is passed to a call that reads it. */
     public static final String READS_ALL = "";
 
     /** The handlers that have no {@link Intercept} annotation, and are found by name. */

@@ -50,7 +50,7 @@ public final class InitializerLock {
     }
 
     /**
-     * Waits until no other caller is in such an initializer, however slowly that caller runs.
+     * Waits until no other caller is running an initializer under this lock, however slowly that caller runs.
      *
      * @return false if the caller must continue without the lock, because the owner hangs or is blocked. The owner may
      *     need a real lock that this caller holds, such as that of a class which the JVM is initializing.

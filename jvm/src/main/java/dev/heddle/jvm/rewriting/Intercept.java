@@ -8,7 +8,7 @@ import java.lang.annotation.RetentionPolicy;
  * declaration.
  *
  * <p>A member is named like {@code java.lang.Thread.sleep}. If its name differs between JDKs, the names are separated
- * by {@code |}. A name that ends with {@code ?} does not exist in every JDK. The intercepting method takes the
+ * by {@code |}. A trailing {@code ?} marks a member that some JDKs lack. The intercepting method takes the
  * receiver, if there is one, and then the arguments. It may declare any reference type as {@code Object}. If several
  * methods match a member, the method with the most parameters intercepts it.
  */

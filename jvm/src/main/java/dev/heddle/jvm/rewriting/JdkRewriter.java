@@ -104,7 +104,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     /**
-     * Rewrites the classes that are loaded, and those that will be.
+     * Rewrites both already loaded classes and those loaded later.
      *
      * @throws IllegalStateException if an intercepted member does not exist in this JDK
      */
@@ -196,9 +196,9 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     /**
-     * Checks that every class loaded so far was rewritten. Otherwise, the class runs uncontrolled.
+     * Checks that every class loaded so far was rewritten. A missed class would run uncontrolled.
      *
-     * @throws IllegalStateException with the name of a class that was not
+     * @throws IllegalStateException with the name of a class that was missed
      */
     void requireAllRewritten() {
         if (failure != null) {
@@ -234,7 +234,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         try {
             Class.forName(name.replace('/', '.'), false, ClassLoader.getPlatformClassLoader());
         } catch (ClassNotFoundException absent) {
-            // A required member of the class is reported as missing.
+            // Any required member of this class is reported as missing later.
         }
     }
 

@@ -63,7 +63,7 @@ final class PreemptionPoints implements Opcodes {
     private boolean beforeSuper;
     /** The number of string concatenations in progress. Their builders are not shared. */
     private int concatenations;
-    /** Facts about the current line so far. */
+    /** The state tracked for the current source line. */
     private boolean usesPrivateArray;
     private boolean updatesElement;
 
@@ -174,7 +174,7 @@ final class PreemptionPoints implements Opcodes {
         return usesPrivateArray || inLoop && !updatesElement ? Code.of() : beforeElement(instruction.getOpcode());
     }
 
-    /** Returns no code unless the instruction reads or writes an array element. */
+    /** Returns an empty list unless the instruction reads or writes an array element. */
     private InsnList beforeElement(int opcode) {
         if (opcode >= IALOAD && opcode <= SALOAD) {
             return call(Handlers.Fixed.ELEMENT, new InsnNode(DUP2), flag(false));
@@ -216,7 +216,7 @@ final class PreemptionPoints implements Opcodes {
         }
         Scope scope = classes.scope(call.owner);
         if (scope == Scope.FRAMEWORK) {
-            // A send returns nothing. A method without parameters that returns something is a getter.
+            // Send methods are void. A non-void method without parameters is a getter.
             boolean command = call.desc.endsWith(")V");
             return command || !call.desc.startsWith("()") ? call(Handlers.Fixed.OPERATION, flag(command)) : Code.of();
         }

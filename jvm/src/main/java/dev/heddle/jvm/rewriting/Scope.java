@@ -11,7 +11,10 @@ public enum Scope {
      * library.
      */
     FRAMEWORK,
-    /** A library that the application uses. Each process has its own static fields, and no code runs after a crash. */
+    /**
+     * A library that the application uses. Each process has its own copy of the library's static fields, and no library
+     * code runs after a crash.
+     */
     LIBRARY,
     /** The application itself, which can be preempted. */
     APPLICATION

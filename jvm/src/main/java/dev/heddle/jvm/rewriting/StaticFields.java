@@ -75,7 +75,7 @@ public final class StaticFields implements Opcodes {
         return !isInterface(type) || Code.hasFrames(type);
     }
 
-    /** Lets an interface from before Java 8 have static methods. The later version needs stack map frames. */
+    /** Lets a pre-Java 8 interface have static methods. The newer class file version needs stack map frames. */
     static void allowAccessors(ClassNode type) {
         if (isInterface(type) && (type.version & 0xFFFF) < V1_8) {
             type.version = V1_8;

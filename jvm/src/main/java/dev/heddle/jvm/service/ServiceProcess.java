@@ -60,7 +60,7 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
     }
 
     /**
-     * Runs part of a client's request in a later step, which call faults can hit. If that part is lost, the
+     * Runs part of a client's request in a later step, which is subject to call faults. If that part is lost, the
      * connection is reset before the code runs.
      */
     public void submitFor(Connection client, String name, Runnable code) {

@@ -20,7 +20,7 @@ final class Der {
 
     private Der() {}
 
-    /** Returns a value with a tag, and with contents of less than 64 KiB. */
+    /** Encodes a tagged value. Its contents must be smaller than 64 KiB. */
     static byte[] value(int tag, byte[]... contents) {
         int length = Stream.of(contents).mapToInt(part -> part.length).sum();
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -72,8 +72,8 @@ public final class EngineExperiment implements Experiment {
     }
 
     /**
-     * Rejects candidates that move one of the schedule's commands to a node that the scenario may not have named as its
-     * receiver. Returns this experiment.
+     * Rejects candidates that redirect a command to a node that the scenario might never send it to. Returns this
+     * experiment.
      */
     public EngineExperiment keepingReceiversOf(Schedule original, Workload workload) {
         List<Command> sent = commands(original).toList();
@@ -84,7 +84,8 @@ public final class EngineExperiment implements Experiment {
             if (command.startsSession()) {
                 return sent.stream().anyMatch(known -> known.node().equals(command.node()));
             }
-            // Renaming a node can change the text too, and then any command may have been the original.
+            // Renaming a node can also change a command's text, in which case it could derive from any original
+            // command.
             return byText.containsKey(command.text())
                     ? byText.get(command.text()).stream().anyMatch(redirected)
                     : sent.stream().allMatch(redirected);
@@ -110,7 +111,7 @@ public final class EngineExperiment implements Experiment {
         return recoveryPhases.result(run(header, any -> skipping));
     }
 
-    /** Returns all selective matchings in simulated time, because no message can replace another one there. */
+    /** Returns all selective matchings if time is simulated, because messages are never substituted in that mode. */
     @Override
     public List<Matching> equivalentMatchings() {
         return options.timing().simulated() ? Matching.SELECTIVE : replay.equivalentMatchings();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A cache of recovery phase results (fault-free final phases), keyed by the preceding events.
+ * A cache of the results of recovery phases (fault-free final phases), keyed by the preceding events.
  *
  * <p>After the same events, a deterministic target is in the same state, and a recovery phase leaves no choices. Many
  * candidates differ only in events that are not possible, and a recovery phase is often a hundred times longer than the

@@ -70,7 +70,7 @@ final class Chunks implements Pass {
                 return new Sweep(now, order, e -> pieces(e, chunk), (e, index) -> {
                     BitSet removed = new BitSet();
                     removed.set(index * chunk, Math.min(e.events().size(), (index + 1) * chunk));
-                    // Without the end of its schedule, an execution rarely gets as far as the violation.
+                    // Keep the schedule's final event: without it, an execution rarely reaches the violation.
                     if (e.events().get(e.events().size() - 1).last()) {
                         removed.clear(e.events().size() - 1);
                     }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A pass that moves a fault that waits for a call to the start of the last session. The fault then hits one of the
+ * A pass that moves a call-triggered fault to the start of the last session. The fault then hits one of the
  * session's first calls regardless of timing, so that the steps and events that only served to align the timing can be
  * removed.
  */

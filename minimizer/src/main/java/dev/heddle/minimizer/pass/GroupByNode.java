@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * A pass that moves events next to others of the same node, and commands next to their deliveries, to make schedules
+ * A pass that groups events by node, and moves commands next to their deliveries, to make schedules
  * readable.
  */
 final class GroupByNode extends SweepPass {
@@ -37,7 +37,7 @@ final class GroupByNode extends SweepPass {
         if (earlier >= 0 && earlier < index - 1) {
             candidates.add(moved(current, index, earlier + 1));
             if (later == index + 1 && nextOfNode(steps, later) < steps.size()) {
-                // Two adjacent events must both move to save a switch between nodes.
+                // Two adjacent events must both move to eliminate a switch between nodes.
                 List<Event> parted = new ArrayList<>(candidates.get(0).schedule().events());
                 parted.add(nextOfNode(steps, later) - 1, parted.remove(later));
                 candidates.add(Candidate.of(current, parted, Matching.EQUAL));
@@ -49,7 +49,7 @@ final class GroupByNode extends SweepPass {
         return candidates;
     }
 
-    /** Returns the next event of the same node, or the number of events. */
+    /** Returns the index of the next event on the same node, or the number of events if there is none. */
     private static int nextOfNode(List<Step> steps, int index) {
         return next(steps, index, step -> steps.get(index).node().equals(step.node()));
     }

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A pass that replaces faults with {@linkplain Event#milderForms milder} ones, such as a partition with a connection
- * reset.
+ * A pass that replaces faults with {@linkplain Event#milderForms milder} ones, such as a connection reset instead of a
+ * partition.
  */
 final class MilderFaults extends SweepPass {
     MilderFaults() {

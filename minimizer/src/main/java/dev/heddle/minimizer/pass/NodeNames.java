@@ -69,7 +69,7 @@ final class NodeNames extends ListPass {
         return candidates;
     }
 
-    /** Sorts the boots among the {@code first} events to the front, by node name. */
+    /** Moves the boots among the {@code first} events to the front, sorted by node name. */
     private static List<Event> bootsInOrder(List<Event> events, int first) {
         List<Event> ordered = new ArrayList<>(events);
         ordered.subList(0, first).sort(Comparator.comparing(e -> EventShape.boot(e) ? e.line() : AFTER_BOOTS));

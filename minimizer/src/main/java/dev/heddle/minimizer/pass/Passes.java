@@ -13,9 +13,9 @@ import java.util.function.Function;
 
 /** The minimizer's passes. To add one, implement {@link Pass} and list it in one of the plans. */
 public final class Passes {
-    /** Executions with fewer events need no postponing. */
+    /** The postponing pass is skipped for executions with fewer events than this. */
     private static final int LONG = 60;
-    /** The number of steps above which each replay takes seconds, so that only the most promising are tried. */
+    /** The number of steps above which each replay takes seconds, so only the most promising candidates are tried. */
     private static final int COSTLY = 50_000;
     private static final double REASSIGNMENTS = 0.65;
 
@@ -24,7 +24,7 @@ public final class Passes {
     /**
      * Returns the passes for an execution. None of them makes the cluster larger than it was in that execution.
      *
-     * @param faults the kinds that may be inserted if that makes an execution shorter
+     * @param faults the fault kinds that may be inserted if that makes an execution shorter
      */
     public static Function<Execution, Plan> all(Set<Move> faults) {
         return start -> start.schedule().header().timing().simulated() ? timed(start) : untimed(faults, start);

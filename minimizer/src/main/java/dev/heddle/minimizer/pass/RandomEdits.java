@@ -25,7 +25,7 @@ final class RandomEdits implements Mutation {
 
     private final Set<Move> faults;
 
-    /** @param faults the kinds that may be inserted */
+    /** @param faults the fault kinds that may be inserted */
     RandomEdits(Set<Move> faults) {
         this.faults = Set.copyOf(faults);
     }

@@ -22,7 +22,7 @@ final class Singles extends SweepPass {
     List<Candidate> candidates(Execution current, int index) {
         List<Event> events = current.events();
         if (At.plain(events.get(index)) instanceof End) {
-            // Removing the end has no effect: a schedule in simulated time is always written with an end.
+            // Removing the end event has no effect, because a simulated-time schedule is always written with one.
             return List.of();
         }
         Matching[] matchings = Matching.SELECTIVE.toArray(Matching[]::new);

@@ -38,7 +38,7 @@ final class WholeRounds implements Pass {
     public Proposals propose(Execution start, Rng order) {
         return new Proposals() {
             private Execution current = start;
-            /** The number of leading rounds that have not yet been removed individually. */
+            /** The number of leading rounds that the pass has not yet tried to remove individually. */
             private int untried = starts(start.events()).size() - 1;
             private Iterator<List<Event>> remaining = without(start.events(), 0, untried > 1 ? untried : 0);
 

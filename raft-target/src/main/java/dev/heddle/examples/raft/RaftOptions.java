@@ -6,7 +6,7 @@ import dev.heddle.raft.config.RaftFeatures;
 import java.time.Duration;
 
 /**
- * The scenario's options for features beyond Figure 2; all are off by default.
+ * The scenario's options for features beyond Figure 2 of the Raft paper; all are off by default.
  *
  * @param preVote servers ask for pre-votes
  * @param checkQuorum leaders that cannot reach a majority step down

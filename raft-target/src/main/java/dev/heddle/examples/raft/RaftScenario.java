@@ -27,7 +27,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A cluster running the bundled Raft, with clients that append words. Features beyond Figure 2 are optional. */
+/**
+ * A cluster running the bundled Raft, with clients that append words. Features beyond Figure 2 of the Raft paper are
+ * optional.
+ */
 public final class RaftScenario {
     /** The cluster size limit, because sets of servers are stored as bit masks in a {@code long}. */
     private static final int MAX_SERVERS = Long.SIZE;

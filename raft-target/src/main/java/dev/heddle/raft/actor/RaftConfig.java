@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param storage the stable storage, which must be reused when the actor restarts
  * @param stateMachine creates a new state machine each time the actor starts
  * @param timing the timeouts and intervals
- * @param rules the algorithm's decisions
+ * @param rules the algorithm's decision rules
  * @param features the features beyond Figure 2
  */
 public record RaftConfig(

@@ -43,7 +43,7 @@ final class WaitingClients {
         return lastTicket;
     }
 
-    /** Makes clients whose membership change has been appended wait for the entry to be applied. */
+    /** Tracks clients whose membership change has been appended, until the entry is applied. */
     void trackAppendedChanges(List<Outbox.Ticketed> answers, RaftState state) {
         for (Outbox.Ticketed ticketed : answers) {
             if (ticketed.answer() instanceof Answer.Appended appended) {

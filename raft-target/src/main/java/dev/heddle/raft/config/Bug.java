@@ -71,7 +71,7 @@ public enum Bug {
             COMPACTION, MEMBERSHIP_CHANGES),
     /** Index 0 precedes entry 1, not the first entry after a snapshot. Seen in RedisLabs/raft#49. */
     APPEND_ZERO_AFTER_COMPACTION("prevLogIndex 0 is read as the end of the snapshot", COMPACTION, REORDERING),
-    /** Majorities of the applied and the latest membership need not overlap. Seen in etcd#7280. */
+    /** Majorities of the applied and the latest membership may be disjoint. Seen in etcd#7280. */
     CAMPAIGN_UNAPPLIED_CONFIG("a candidate uses the membership it has applied, not the latest in its log",
             MEMBERSHIP_CHANGES),
     /**
@@ -80,7 +80,7 @@ public enum Bug {
      */
     SINGLE_SERVER_CHANGE("the membership changes one server at a time before the leader has committed in its term",
             MEMBERSHIP_CHANGES),
-    /** Majorities of the committed and the latest membership need not overlap. Seen in NuRaft#67. */
+    /** Majorities of the committed and the latest membership may be disjoint. Seen in NuRaft#67. */
     LEADER_IGNORES_UNCOMMITTED_CONFIG("a new leader ignores the uncommitted membership in its log",
             MEMBERSHIP_CHANGES),
     /** The cluster may need the log of a removed server to elect a leader (thesis §4.2.2). Seen in etcd#10563. */

@@ -55,7 +55,7 @@ public final class Progress {
         return backedUpTo(server, nextIndex(server) - 1);
     }
 
-    /** Lowers nextIndex to {@code index} after a mismatch, and by at least one, keeping it above matchIndex. */
+    /** Lowers nextIndex to {@code index} (by at least one) after a mismatch, keeping it above matchIndex. */
     public Progress backedUpTo(int server, long index) {
         long match = matchIndex(server);
         return with(server, Math.max(match + 1, Math.min(nextIndex(server) - 1, index)), match);

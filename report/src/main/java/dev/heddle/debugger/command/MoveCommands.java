@@ -7,7 +7,7 @@ import dev.heddle.debugger.StopParser;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands that change the position, and breakpoints. */
+/** The commands that change the position or manage breakpoints. */
 final class MoveCommands {
     private static final String STOPS =
             "SPEC is a kind of message, timer or task (VoteReply), an event's line or first word (crash n2, crash),";

@@ -93,7 +93,7 @@ final class Presentation {
         return Quantity.of(count, "step");
     }
 
-    /** Shows the end of the execution if it is reached. Shows the details only once. */
+    /** Shows the outcome if the session is at the end of the execution. Shows the details only once. */
     void arrived() {
         Timeline timeline = session.timeline();
         if (session.position() < timeline.size()) {

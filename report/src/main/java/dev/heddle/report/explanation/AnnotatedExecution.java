@@ -55,12 +55,15 @@ final class AnnotatedExecution implements StepListener {
     private final List<List<Note>> notes = new ArrayList<>();
     private final List<StepId> ids = new ArrayList<>();
     private final Map<ReadValue, String> readings = new HashMap<>();
-    /** The {@linkplain ReadValue#key keys} of the values that the property reads, by the ids in their notes. */
+    /** The {@linkplain ReadValue#key keys} of the values that the property reads, indexed by note id. */
     private final Map<String, String> keys = new HashMap<>();
     private final Map<Event, Creation> origins = new HashMap<>();
     /** The steps of the commands that have no reply so far, keyed by operation. */
     private final Map<Integer, Integer> unanswered = new TreeMap<>();
-    /** The steps of the effects so far. A message to an actor that has not started is created long after it is sent. */
+    /**
+     * The step in which each effect occurred. A message to an actor that has not started is created long after it is
+     * sent.
+     */
     private final Map<Clause, Integer> actions = new HashMap<>();
     private final BitSet ofServers = new BitSet();
     private final BitSet ofClients = new BitSet();
@@ -158,7 +161,8 @@ final class AnnotatedExecution implements StepListener {
         List<Note> changes = new ArrayList<>();
         if (view != null && node.before() != null && node.before().up() && !node.before().shown()
                 && !node.before().fields().isEmpty()) {
-            // A process exposes its state only a few steps after it starts. It did not itself clear the previous state.
+            // A process exposes its state a few steps after it starts. Report a restart, not changes to the previous
+            // process's fields.
             changes.add(new Note(Kind.CHANGE, Clause.of("runs again as a new process"), PROCESS, Note.Site.NONE));
         } else if (view != null && node.before() != null) {
             node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
@@ -238,7 +242,7 @@ final class AnnotatedExecution implements StepListener {
         return origin(event).periodic() || origins.containsKey(again);
     }
 
-    /** Returns the step that created the message, timer or task of a step, or -1. */
+    /** Returns the step that created the message, timer or task that a step handles, or -1. */
     int cause(int step) {
         return origin(event(step)).step();
     }
@@ -247,7 +251,7 @@ final class AnnotatedExecution implements StepListener {
     String owner(int step) {
         Handover handover = EventShape.handover(event(step));
         if (handover != null && step(step).node() != null) {
-            // A message from another node is addressed to the node.
+            // A message from another node is addressed to the receiving node, so take the actor from the step's notes.
             return notes(step).stream().filter(note -> note.kind() == Kind.ACTOR && handover instanceof Deliver)
                     .map(Note::about).findFirst().orElse(handover.owner());
         }
@@ -312,7 +316,7 @@ final class AnnotatedExecution implements StepListener {
                 && !(event instanceof Boot || event instanceof Preempt || event instanceof Postpone);
     }
 
-    /** Returns the step of the command that a violation is about if it has no reply, and otherwise -1. */
+    /** Returns the step of the unanswered command that a violation refers to, or -1 if there is none. */
     int unanswered(Violation violation) {
         int step = unanswered.getOrDefault(violation.evidence().operation(), -1);
         return step >= 0 && event(step) instanceof Command ? step : -1;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record Explanation(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
     public static final int MAX_LINES = 15;
-    /** The explanation of an execution that needs none. */
+    /** The empty explanation, for executions that need none. */
     public static final Explanation NONE = new Explanation("", List.of(), List.of(), Conclusion.of());
 
     private static final int LOCATION_COLUMN = 100;
@@ -45,7 +45,7 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
         }
     }
 
-    /** Returns an explanation that only says why there is none. */
+    /** Returns a placeholder that says why no explanation is available. */
     public static Explanation untold(Violation violation, String reason) {
         return new Explanation(violation.headline(), List.of(), List.of(),
                 Conclusion.of("No explanation was found: " + reason + "."));

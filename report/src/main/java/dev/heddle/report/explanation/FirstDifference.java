@@ -39,7 +39,7 @@ public record FirstDifference(
         List<Integer> own = compared(wrong);
         List<Integer> others = compared(right);
         Set<String> ignored = differentFromTheStart(wrong.execution(), right.execution());
-        // If the bug is an upgrade, the execution without it has no versions.
+        // If the seeded bug is an upgrade, the bug-free execution has no version notes.
         ignored.add(Note.VERSION);
         for (int i = 0; i < Math.min(own.size(), others.size()); i++) {
             Sentences.Sentence with = wrong.of(own.get(i));

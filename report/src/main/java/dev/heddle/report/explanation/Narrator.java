@@ -151,8 +151,8 @@ public final class Narrator {
     }
 
     /**
-     * Extends each duration that the user has set, and each default that equals the delay of a timer in the
-     * explanation.
+     * Looks for a setting that determines the outcome by extending durations: those set by the user, and defaults that
+     * match the delay of a timer in the explanation.
      */
     private Optional<String> decisiveSetting(Set<Integer> told) {
         Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())

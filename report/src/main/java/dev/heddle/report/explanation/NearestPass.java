@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * A search for a passing execution that differs from a failing one in one event. It tries the smallest changes first.
  */
 final class NearestPass {
-    /** The number of events of each kind that are changed, from the end of the schedule. */
+    /** The number of events of each kind to try changing, counted from the end of the schedule. */
     private static final int MAX_EVENTS = 4;
     private static final int MAX_REORDERINGS = 40;
     private static final int LONG_WAIT_MICROS = 5_000;
@@ -76,7 +76,8 @@ final class NearestPass {
                 .or(() -> first(reorderings(), this::reordered))
                 .or(() -> first(steps, this::postponed))
                 .or(() -> {
-                    // A removal nearly always passes, so it is tried even after a costly search.
+                    // Removing a fault nearly always makes the execution pass, so it is tried even after a costly
+                    // search.
                     reruns.renewBudget();
                     return first(faults, this::without);
                 })
@@ -130,7 +131,10 @@ final class NearestPass {
                 .orElse(null);
     }
 
-    /** Delays an event and all later events. Twice the delay must pass too, since any delay changes later latencies. */
+    /**
+     * Delays an event and all later events. The execution must also pass with twice the delay, since any delay changes
+     * later latencies.
+     */
     private Found later(int index) {
         String subject = At.plain(events.get(index)) instanceof Command command
                 ? command.client() + " sends " + (last(command::equals).size() > 1 ? "the last " : "") + command.text()
@@ -219,7 +223,7 @@ final class NearestPass {
                 .anyMatch(step -> !failing.of(step).location().isEmpty());
     }
 
-    /** Delays a test step, which may rescue a test that fails in the default schedule. */
+    /** Delays a test step, because a test that fails under the default schedule may then pass. */
     private Found postponed(int step) {
         IntFunction<List<Event>> by =
                 micros -> replacing(0, new At(0, new Postpone(execution.id(step), micros)), events.get(0));

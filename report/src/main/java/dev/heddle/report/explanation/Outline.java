@@ -32,7 +32,7 @@ public final class Outline {
     private static final int MIN_QUIET_STEPS = 10;
     /** The number of steps cut from the end of a quiet period, because they may explain the next change. */
     private static final int BEFORE_CHANGE = 3;
-    /** The number of causes of the last step that are never part of a quiet period. */
+    /** The length of the last step's causal chain that is kept out of quiet periods. */
     private static final int LAST_CAUSES = 10;
 
     private final List<StepRecord> steps;
@@ -103,7 +103,7 @@ public final class Outline {
         return resumption == null ? null : resumption.resumesAt();
     }
 
-    /** Returns the step that created the message, timer or task of a step, or -1. */
+    /** Returns the step that created the message, timer or task that a step handles, or -1. */
     public int cause(int step) {
         Message message = messages.get(handover(step));
         return message == null ? -1 : message.sent() - 1;

@@ -33,22 +33,22 @@ import java.util.stream.Stream;
 /**
  * The selection of steps that an explanation shows, based on a weighted dynamic slice (Korel and Laski, 1988).
  *
- * <p>Some steps are relevant in their own right: the violation, the steps that decide it, the path of a command without
- * a reply, and whatever the passing execution does not have. Each step passes a fraction of its relevance back to the
- * steps that it depends on.
+ * <p>Some steps are relevant in their own right: the violation, the steps that decide it, the path of an unanswered
+ * command, and steps absent from the passing execution. Each step passes a fraction of its relevance back to the steps
+ * that it depends on.
  */
 final class Relevance {
     /**
-     * The relevance fractions for the step that sent the message, for the writer of a value, and for the actor's
-     * previous step.
+     * The fractions of a step's relevance that are passed to the sending step, to the writer of a value, and to the
+     * actor's previous step.
      */
     private static final double OF_CAUSE = 0.88;
     private static final double OF_WRITER = 0.85;
     private static final double OF_PREDECESSOR = 0.7;
-    /** The relevance of a step that must be shown, and of one that the passing execution does not have. */
+    /** The relevance of a step that must be shown, and of one that is absent from the passing execution. */
     private static final double ESSENTIAL = 100;
     private static final double NOVEL = 0.4;
-    /** The factor for a routine step before the first command or fault. */
+    /** The relevance multiplier for a routine step before the first command or fault. */
     private static final double WHILE_STARTING = 0.13;
     /** The relevance of a step that is shown even if it resembles another. */
     private static final double IMPORTANT = 4;
@@ -113,7 +113,7 @@ final class Relevance {
         return last;
     }
 
-    /** Adds the commands and faults, the losses, and everything that a passing execution lacks. */
+    /** Adds the commands and faults, the losses, and all steps absent from the passing execution. */
     void addLandmarks(Set<String> usual) {
         addStashes();
         addLastWrites();
@@ -146,9 +146,7 @@ final class Relevance {
         }
     }
 
-    /**
-     * Adds the steps that wrote the values which a violation names: the last write of each, or all if there are few.
-     */
+    /** Adds the steps that wrote the values named in a violation: the last write of each, or all if there are few. */
     void addWriters(Violation violation) {
         Map<String, Long> counts = IntStream.range(0, relevance.length).mapToObj(execution::notes)
                 .flatMap(List::stream).filter(note -> note.kind() == Kind.CHANGE)
@@ -232,7 +230,7 @@ final class Relevance {
         }
     }
 
-    /** Adds the next step of each actor that has stashed a message, which might have unstashed it. */
+    /** Adds the next step of each actor that has stashed a message, since that step might have unstashed it. */
     private void addStashes() {
         Set<String> stashing = new HashSet<>();
         for (int step = 0; step < relevance.length; step++) {
@@ -274,7 +272,7 @@ final class Relevance {
                 .map(Note::about).filter(about -> !about.isEmpty()).toList();
     }
 
-    /** Returns the most relevant steps. Each step lowers the chances of similarly worded steps. */
+    /** Returns the most relevant steps. Choosing a step lowers the scores of similarly worded steps. */
     SortedSet<Integer> choose(int count) {
         spread();
         int first = IntStream.range(0, relevance.length).filter(execution::isIntervention).findFirst().orElse(0);

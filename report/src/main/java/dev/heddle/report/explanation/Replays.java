@@ -22,7 +22,7 @@ public interface Replays {
         return run(schedule, listener) instanceof Outcome.Passed;
     }
 
-    /** Returns the replays of a target. */
+    /** Returns an implementation that replays schedules on a target. */
     static Replays of(Replayer replayer, Heartbeat heartbeat) {
         return new TargetReplays(replayer.coordinator(), heartbeat);
     }

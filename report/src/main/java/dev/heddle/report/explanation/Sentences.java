@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 
 /** The sentences that describe an execution's steps. */
 public final class Sentences {
-    /** The weights of a step that the reader recognizes from application code, and of a library step. */
+    /** The weights of a step in application code, and of a library step. */
     static final double OWN = 1;
     static final double MINOR = 0.5;
     /** The weight of a step that is shown only if it decides the outcome. */
@@ -76,7 +76,7 @@ public final class Sentences {
     private final Map<String, Long> visits;
     /** The steps whose sentences name the message, timer, task or command that they handle. */
     private final BitSet namesOccasion = new BitSet();
-    /** The last step of each node that did nothing but change a value in a library. */
+    /** The last step that did nothing but change a library value, keyed by node and value. */
     private final Map<List<String>, Integer> bursts = new HashMap<>();
 
     /**
@@ -103,7 +103,7 @@ public final class Sentences {
         return all.get(step);
     }
 
-    /** Returns the application's names and values that a step's sentence shows. */
+    /** Returns the application-defined names and values that appear in a step's sentence. */
     Stream<String> values(int step) {
         Event event = execution.event(step);
         Stream<String> ofOccasion = !namesOccasion.get(step) ? Stream.empty()
@@ -135,7 +135,8 @@ public final class Sentences {
         String rarest = rarestLocation(step);
         Handover handover = event instanceof Arrive arrive && !done.isEmpty() ? arrive.handover()
                 : event instanceof Handover own ? own : null;
-        // The reader knows the node whose view or connection has changed, but not the library actor that changed it.
+        // Attribute a view or connection change to the node, because the library actor that made it means nothing to
+        // the reader.
         boolean ofNode = handover != null && !effects.isOwn(handover) && (isMachinery(handover)
                 || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.origin(handover).protocol())
                 || handover != null && execution.isOfServer(step);
@@ -167,7 +168,10 @@ public final class Sentences {
         return execution.notes(step).stream().map(Note::location).filter(location -> !location.isEmpty()).distinct();
     }
 
-    /** Returns the rarest line in the file that has most of a step's rare lines, or an empty string. */
+    /**
+     * Returns a step's least frequently executed line, from the file with most of its rarely executed lines, or an
+     * empty string.
+     */
     private String rarestLocation(int step) {
         Map<String, Double> rarity = locations(step).collect(Collectors.toMap(
                 Sentences::file, location -> 1.0 / (visits.get(location) * visits.get(location)), Double::sum));
@@ -180,7 +184,7 @@ public final class Sentences {
                 || handover instanceof Deliver deliver && deliver.message().from().contains("/tcp-");
     }
 
-    /** Absorbs the effects of the node's last change to the same value, if it happened just before. */
+    /** Merges the node's previous change to the same value into this step's effects, if it happened just before. */
     private void continueBurst(int step, String node, List<Note> done) {
         Integer last = bursts.put(List.of(node, done.get(0).about()), step);
         if (last != null && of(last).effects.size() < MAX_EFFECTS
@@ -224,14 +228,17 @@ public final class Sentences {
         return event instanceof Arrive && own && execution.step(step).chosen() ? OWN : SILENT;
     }
 
-    /** Returns true if a step only sends or delivers a statement or its result. The step that runs it says more. */
+    /**
+     * Returns true if a step only sends or delivers a statement or its result. The step that runs it is more
+     * informative.
+     */
     private boolean onlyCarriesSql(int step, List<Note> done) {
         return execution.event(step) instanceof Run run && !execution.has(step, Kind.FAILED_CALL)
                 && done.stream().allMatch(effect -> effect.clause().is(Type.SQL_REQUEST))
                 && (!done.isEmpty() || run.kind() == TaskKind.SQL || run.kind() == TaskKind.SQL_RESULT);
     }
 
-    /** Returns true if a step only keeps waiting in a continuously running loop. */
+    /** Returns true if a step only polls in a continuously running loop. */
     private boolean onlyPolls(int step, List<Note> done) {
         return execution.has(step, Kind.WAIT) && done.stream().allMatch(effect -> effect.kind() == Kind.WAIT)
                 && visits.getOrDefault(rarestLocation(step), 0L) > POLLING_VISITS;
@@ -271,7 +278,8 @@ public final class Sentences {
     }
 
     /**
-     * Returns the line of an effect if the sentence does not show it. A send in another file is probably in a helper.
+     * Returns the source line of an effect if the sentence does not show it. A send in another file is probably in a
+     * helper.
      */
     private static String location(Note effect, String location) {
         String file = file(location);

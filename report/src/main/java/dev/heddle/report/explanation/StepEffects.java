@@ -47,7 +47,7 @@ final class StepEffects {
     private final Violation violation;
     private final int end;
     private final Outline outline;
-    /** The steps that use each variable, the actors, tasks and threads of these steps, and the changed variables. */
+    /** The steps that use each variable; the actors, tasks and threads that use it; and the variables that changed. */
     private final Map<String, Set<Integer>> uses = new HashMap<>();
     private final Map<String, Set<Object>> users = new HashMap<>();
     private final Set<String> written = new HashSet<>();
@@ -79,7 +79,7 @@ final class StepEffects {
         }
     }
 
-    /** Returns true if the application sent or receives a message, or set a timer. */
+    /** Returns true if the application is the sender or receiver of a message, or the owner of a timer. */
     boolean isOwn(Handover handover) {
         return !outline.isInternal(handover) && !outline.isOfLibrary(handover.owner())
                 && !execution.origin(handover).protocol()
@@ -88,7 +88,7 @@ final class StepEffects {
                 || execution.origin(handover).external();
     }
 
-    /** Returns the effects of a step in order, each as a note with its final clause. */
+    /** Returns the effects of a step in order, each as a note with its final wording. */
     List<Note> of(int step) {
         List<Note> effects = new ArrayList<>();
         String owner = execution.owner(step);
@@ -266,7 +266,9 @@ final class StepEffects {
         }
     }
 
-    /** Returns the loss of a message, timer or task in a step, or null if it is not worth reporting. */
+    /**
+     * Returns a clause describing the loss of a message, timer or task in a step, or null if it is not worth reporting.
+     */
     private Clause loss(Handover lost, int step) {
         if (lost instanceof Deliver deliver) {
             return Clause.of(Type.CONSEQUENCE, "%s is lost", deliver.message().words(Sentences::brief));

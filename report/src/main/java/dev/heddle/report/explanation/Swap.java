@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /**
  * Two steps whose order determines whether an execution passes.
  *
- * @param early the index in the passing execution of the step that comes first there
- * @param late the index in the failing execution of the step that comes first there
+ * @param early the step that comes first in the passing execution, as an index into that execution
+ * @param late the step that comes first in the failing execution, as an index into that execution
  */
 record Swap(int early, int late) {
     /** The number of steps after the first difference that are compared. */

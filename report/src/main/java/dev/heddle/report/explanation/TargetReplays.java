@@ -13,9 +13,12 @@ import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.minimizer.EventShape;
 import java.util.List;
 
-/** The replays of a target. A variant must not pass only because it ends early, or skips a command or a fault. */
+/**
+ * A runner that replays schedules on a target. A variant must not pass only because it ends early, or skips a command
+ * or a fault.
+ */
 record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Replays {
-    /** The number of pending messages that still arrive after an untimed schedule ends. */
+    /** The maximum number of pending messages delivered after an untimed schedule ends. */
     private static final int MAX_ARRIVALS = 200;
 
     @Override

@@ -32,7 +32,7 @@ public record TestReport(String name, List<Case> cases) {
      * @param text the details
      */
     public record Case(String name, double seconds, Status status, String message, String text) {
-        /** Returns the case with a line that names its report page. */
+        /** Returns a copy with an added line that points to the report page. */
         public Case shownIn(Object page) {
             return new Case(name, seconds, status, message, text + "\nreport: " + page);
         }

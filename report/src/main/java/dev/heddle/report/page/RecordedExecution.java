@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * One execution on a report page.
  *
  * @param name its display name, such as {@code minimized}
- * @param sources the lines of the files that the explanation names, for those files that were found
+ * @param sources the lines of each source file mentioned in the explanation, if the file was found
  */
 public record RecordedExecution(
         String name, SpaceTime diagram, Explanation explanation, SortedMap<String, List<String>> sources) {

@@ -94,7 +94,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
                         compared, null);
             }
             compared.add(other.description());
-            // If the replay diverged, the comparison shows more than the exit code.
+            // If the replay diverged, the comparison is more informative than the exit code.
             difference = difference(first, file(other, directory));
             if (difference != null) {
                 difference = difference.endedBy(result.exit() == ExitCode.USAGE ? result.err().strip() : null);

@@ -19,7 +19,7 @@ public record CallingTest(String testClass, String method, StackTraceElement[] s
     private static final String RUNNER = "dev.heddle.runner.";
     private static final int MAX_CAUSES = 16;
 
-    /** Returns a test method. Failure stack traces contain only this method. */
+    /** Returns an instance for a test method. Failure stack traces contain only this method. */
     public static CallingTest ofMethod(String testClass, String method) {
         return new CallingTest(testClass, method,
                 new StackTraceElement[] {new StackTraceElement(testClass, method, null, -1)});

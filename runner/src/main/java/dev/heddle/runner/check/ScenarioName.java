@@ -18,7 +18,7 @@ import java.util.Set;
  *     only one scenario
  */
 public record ScenarioName(String type, String method) {
-    /** Returns the name that a schedule's target stands for; the inverse of {@link #id}. */
+    /** Parses a schedule's target name; the inverse of {@link #id}. */
     static ScenarioName parse(String target) {
         String[] parts = target.split("#", 2);
         return new ScenarioName(parts[0], parts.length == 1 ? "" : parts[1]);
@@ -78,7 +78,7 @@ public record ScenarioName(String type, String method) {
     }
 
     /**
-     * Returns true if a schedule's target is meant to be a scenario, but the loader has no such scenario. The targets
+     * Returns true if a schedule's target names a scenario that the loader cannot find. The targets
      * of existing tests contain a colon, and command-line targets are lower-case words.
      */
     static boolean isOrphan(String target, ClassLoader loader) {

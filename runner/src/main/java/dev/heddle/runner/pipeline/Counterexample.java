@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 /**
  * A failing execution of a scenario or a test, on its way through the {@link Pipeline}. Its schedule is on disk before
- * any stage is called, and it has a usable result after each stage.
+ * any stage is called, and each stage leaves a usable result.
  */
 public interface Counterexample {
     /** Returns the schedule file, or null if the schedule could only be printed. */

@@ -43,7 +43,7 @@ public record FuzzResult(
     }
 
     static Optional<ScenarioFailure> primary(List<ScenarioFailure> failures) {
-        // A slower machine reaches a limit sooner, which must not hide a violation.
+        // Whether a limit is exceeded depends on the machine's speed, so violations take precedence.
         return failures.stream().min(Comparator.comparing(ScenarioFailure::exceedsLimit)
                 .thenComparingInt(failing -> ExitCode.rank(failing.exit())));
     }

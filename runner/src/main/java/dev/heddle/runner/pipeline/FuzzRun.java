@@ -30,7 +30,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      */
     public record Plan(SearchOptions options, Minimization.Terms minimizing, Distribution distribution,
             AcceptedFailures accepted) {
-        /** Returns the listed failure signatures of the scenario. */
+        /** Returns the scenario's signatures from the accepted failures file. */
         public Set<String> listed() {
             return accepted.signatures(options.header().target());
         }

@@ -94,7 +94,7 @@ public record ScenarioSummary(FuzzResult result) {
                 Optional.ofNullable(counts.get(new Remark(topic, name))).map(Quantity::of).orElse(""))).toList();
     }
 
-    /** Returns the schedules of a failure: as found, as minimized, and those of other violations. */
+    /** Returns a failure's original and minimized schedules, and the schedules of other violations. */
     private static Section schedules(ScenarioFailure failure) {
         Map<String, String> files = new LinkedHashMap<>();
         put(files, failure.schedule(), describe("found", failure.find().schedule(), failure.verification()));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The command lines of this process, as reports show them. */
+/** The command lines that reports show for running this program. */
 public final class Launch {
     /** The prefix of progress lines on standard error. */
     public static final String PROGRESS = "progress: ";

@@ -30,7 +30,7 @@ public record MergedResults(List<ShardResult> results) {
 
     /** Returns the verdicts of all shards, sorted by class. */
     public List<TestVerdict> verdicts() {
-        // A directory that was used for several shards, and copied after each, contains the same verdicts twice.
+        // Verdicts are duplicated if a directory was reused for several shards and copied after each one.
         Set<Object> seen = new HashSet<>();
         return results.stream().flatMap(result -> result.verdicts().stream())
                 .filter(verdict -> seen.add(List.of(verdict.name(), verdict.outcome(), verdict.executions())))

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The results of a whole run: in words, as an exit code, as a page, in Markdown, and in JUnit's XML.
+ * The results of a whole run: as text, an exit code, an HTML page, Markdown and JUnit XML.
  *
  * @param out the directory for the page and the Markdown
  */

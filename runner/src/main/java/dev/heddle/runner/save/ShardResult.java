@@ -87,7 +87,7 @@ public record ShardResult(int module, Shard shard, List<TestVerdict> verdicts, S
         }
     }
 
-    /** Returns the error for a file that Heddle cannot have written. The cause may be null. */
+    /** Returns the error for a corrupt file. The cause may be null. */
     public static UsageException damaged(Path file, Throwable cause) {
         return new UsageException(file + " is damaged, or was not written by Heddle; run this shard again", cause);
     }

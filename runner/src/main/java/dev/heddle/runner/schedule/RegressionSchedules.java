@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 /**
  * A directory of schedules, possibly for several scenarios.
  *
- * @param target accepts the names of the targets whose schedules are wanted
+ * @param target selects schedules by target name
  */
 public record RegressionSchedules(Path directory, Predicate<String> target) {
     private static final String SUFFIX = ".schedule";
 
-    /** Returns the schedules that name a wanted target or no target, sorted by path. */
+    /** Returns the schedules that name a selected target or no target, sorted by path. */
     public List<Path> schedules() {
         if (!Files.isDirectory(directory)) {
             return List.of();

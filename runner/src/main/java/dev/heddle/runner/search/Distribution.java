@@ -42,8 +42,8 @@ public interface Distribution {
     }
 
     /**
-     * Returns a message about executions that the search needed but no process has reported, with the fix. Such a
-     * search must not pass. Call this method after {@link #total}, if the search found no failure.
+     * Returns a message about executions that the search needed but no process has reported, including how to fix the
+     * problem. Such a search must not pass. Call this method after {@link #total}, if the search found no failure.
      */
     default Optional<String> lostExecutions() {
         return Optional.empty();

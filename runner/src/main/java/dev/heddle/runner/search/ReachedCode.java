@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * The code that this process's executions have covered.
  *
- * @param growing true if the second half of the executions may have reached new branches, which are sampled in real
- *     time
+ * @param growing true if the second half of the executions may have reached new branches; coverage is sampled at
+ *     real-time intervals
  * @param executionData the contents of the JaCoCo data file
  */
 public record ReachedCode(List<SourceFile> sources, boolean growing, byte[] executionData, List<Remark> remarks) {

@@ -35,8 +35,8 @@ public final class Choices {
     }
 
     /**
-     * Returns the limits of an execution. User-specified limits override both of the target's limits, but not its
-     * number of rounds.
+     * Returns the limits of an execution. User-specified limits override the target's delivery and time limits, but not
+     * its number of rounds.
      *
      * @param deliveries the maximum number of deliveries, or 0
      * @param nanos the maximum simulated time, or {@link Long#MAX_VALUE}

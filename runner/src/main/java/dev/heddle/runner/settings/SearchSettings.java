@@ -64,7 +64,10 @@ public record SearchSettings(SettingValues values) {
                 .withTiming(timing(Timing.ASYNCHRONOUS)));
     }
 
-    /** Returns a header with the given invariants, if any. Selecting an invariant overrides a recorded skip. */
+    /**
+     * Returns a header with the given invariants, if any. Selecting an invariant enables it even if the header skips
+     * it.
+     */
     public Header withChecks(Header header) {
         Checks recorded = header.checks();
         List<String> selected = values.get(Settings.INVARIANTS);
@@ -111,7 +114,8 @@ public record SearchSettings(SettingValues values) {
     }
 
     /**
-     * Gives a newly opened target the options that its seeded bugs need, and by default its preferred timing.
+     * Configures a newly opened target with the options that its seeded bugs need and, unless overridden, its preferred
+     * timing.
      *
      * @throws UsageException if the target ignores the given number of nodes
      */

@@ -199,7 +199,10 @@ public final class Settings {
         return ALL.stream().filter(setting -> setting.appliesTo(kind) && setting.topic() != JVM).toList();
     }
 
-    /** Returns the settings for the {@code fuzz} command and goal, which leave schedules to {@code replay}. */
+    /**
+     * Returns the settings for the {@code fuzz} command and goal, excluding the schedule setting, which belongs to
+     * {@code replay}.
+     */
     public static List<Setting<?>> ofFuzz() {
         return ofRun(SCENARIOS).stream().filter(setting -> !setting.equals(SCHEDULE)).toList();
     }

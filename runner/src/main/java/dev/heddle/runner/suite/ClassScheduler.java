@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Decides from which class's {@link LocalQueue} a worker takes its next execution, and when a class is evaluated.
- * Thread-safe.
+ * A scheduler that decides which class's {@link LocalQueue} supplies a worker's next execution, and when a class is
+ * evaluated. Thread-safe.
  *
  * <p>Without a time limit, classes run in sequence, and idle workers share the schedules of the last classes. With a
  * time limit, all default schedules come first. The next schedule then goes to the class that has had the least time

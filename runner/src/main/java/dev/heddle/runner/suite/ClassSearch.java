@@ -171,7 +171,7 @@ final class ClassSearch {
                 .filter(test -> running.includes(test) && tallies.get(test).isOpen()).collect(Collectors.toSet());
     }
 
-    /** Returns the results so far by the names of the tests. A test that never ran has an empty tally. */
+    /** Returns the results so far, keyed by test name. A test that never ran has an empty tally. */
     synchronized Map<String, TestTally> tallies(TestExecutor own) {
         executor = own;
         // A framework reports nothing for a parameterized test with no data rows. Any other test without a result was
@@ -187,7 +187,7 @@ final class ClassSearch {
         return new LinkedHashMap<>(tallies);
     }
 
-    /** Returns the real time that all workers have spent on running schedules. */
+    /** Returns the real time that all workers have spent running schedules. */
     synchronized double seconds() {
         return spentNanos / 1e9;
     }

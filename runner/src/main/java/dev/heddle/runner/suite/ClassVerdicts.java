@@ -92,7 +92,7 @@ final class ClassVerdicts {
                         sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own));
             }
         });
-        // Each test runs with the fixture, so comparing any test would run an unsupported fixture without Heddle.
+        // Each test runs with the fixture, so rerunning any test without Heddle would also run the unsupported fixture.
         comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
         return new Result(verdicts, comparable, overLimit, repeatable);
     }

@@ -59,7 +59,7 @@ public final class EmbeddedSuite {
      * Returns the verdicts for the given tests. A setting that names another class's schedule does not apply to them.
      *
      * <p>These verdicts replace the build's ordinary run, so an accepted unsupported test runs without
-     * Heddle, and gets that result.
+     * Heddle, and that result becomes its verdict.
      *
      * @param tests the names of the tests; empty for all
      * @param executions the number of schedules, unless a setting overrides it
@@ -139,7 +139,7 @@ public final class EmbeddedSuite {
             public void ofClass(String className, List<TestVerdict> verdicts) {
                 Class<?> type = own.get(className);
                 judged.put(className, verdicts);
-                // The build must not end with the last class, because the files are written later.
+                // Hold back the last class's verdicts, so that the build does not end before the files are written.
                 if (judged.size() < classes.size()) {
                     receiver.accept(type, judged.get(className));
                 }

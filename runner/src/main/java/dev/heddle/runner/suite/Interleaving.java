@@ -31,7 +31,7 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
     static final String WITH = "with";
     private static final String WHOLE_CLASS = "class";
 
-    /** The last event of each schedule. It is never reached, because an execution ends with its tests. */
+    /** The last event of each schedule. It is never reached, because an execution ends when its tests finish. */
     private static final Event END = new At(TimeUnit.SECONDS.toNanos(1_000_000), new End());
 
     Interleaving {

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 
 /** Revises verdicts by running their tests without Heddle. */
 final class NormalResults {
-    /** The real-time limit for a test whose result counts. It may have to download and start a container. */
+    /**
+     * The real-time limit for a test whose result without Heddle becomes its verdict. The test may have to download and
+     * start a container.
+     */
     private static final Duration LIMIT_IF_COUNTED = Duration.ofMinutes(10);
 
     private static final Duration LEAST_LIMIT_OF_COMPARISON = Duration.ofSeconds(30);

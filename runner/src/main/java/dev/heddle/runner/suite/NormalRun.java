@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs tests once without Heddle, in a child JVM whose main class this is. */
+/** Runs tests once without Heddle, in a child JVM that uses this class as its main class. */
 final class NormalRun {
     private static final long POLL_MILLIS = 100;
 
@@ -48,10 +48,12 @@ final class NormalRun {
      */
     private static final String RESULTS = "results";
 
-    /** The name of a result that is present if a thread is still busy long after the last test. */
+    /** The result key that indicates that a thread is still busy long after the last test. */
     static final String BUSY = "(busy)";
 
-    /** The name of a result that is present if the tests never started or were stopped. Its lines give the reason. */
+    /**
+     * The result key that indicates that the tests never started or were stopped. The result's lines give the reason.
+     */
     static final String NOT_RUN = "(not-run)";
 
     private static final int BUSY_POLLS = 100;

@@ -79,7 +79,7 @@ final class TestCounterexample implements Counterexample {
         if (!inTime) {
             remarks.add("There was no time to minimize and explain this schedule.");
             if (examples.passing == null && files.options().accepts(tally) && !executor.isStopped()) {
-                // Only a test that can pass is accepted, and a time limit must not decide that.
+                // A failure is accepted only if the test can also pass, so look for a pass even after the time limit.
                 lookForPass();
             }
         }

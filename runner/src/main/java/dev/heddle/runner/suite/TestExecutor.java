@@ -239,7 +239,7 @@ final class TestExecutor implements AutoCloseable {
     private void abandon(Opened own, Consumer<TestProgress> end) {
         end.accept(own.program.progress());
         own.coordinator.world().threads().abort();
-        // The verdict must take into account that a normal JVM lacks these servers.
+        // The verdict must take into account that the simulated containers are not available without Heddle.
         own.coordinator.world().port().takeRemarks().stream().filter(remark -> remark.topic() == Remark.Topic.CONTAINER)
                 .forEach(remark -> own.program.progress().remark(Set.of(remark)));
         reload();

@@ -79,7 +79,9 @@ final class TestTally {
         return failing != null && listed.test(signature);
     }
 
-    /** Returns true if only the second trial has an earlier failure that may have caused the test's own. */
+    /**
+     * Returns true if an earlier failure may have caused the test to fail in the second trial, but not in the first.
+     */
     private static boolean isClearer(Trial trial, Trial other, String test) {
         return trial.excess(test) == null && trial.failedBefore(test).isEmpty() && other.failedBefore(test).isPresent();
     }

@@ -66,7 +66,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 .findFirst();
     }
 
-    /** Faults may keep some processes from coming up, but not all of them in every execution. */
+    /** Faults may keep processes from coming up, but at least one must come up in some execution. */
     private Optional<String> heldBack() {
         return statistics().remarks().keySet().stream()
                 .filter(remark -> remark.topic() == Topic.HELD_BACK && statistics().texts(Topic.CAME_UP).isEmpty())
@@ -112,7 +112,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
             return Optional.of(NOTHING + "every execution ended at an accepted failure; fix that bug first");
         }
         List<Invariant> decisive = properties().isEmpty() ? selected : properties();
-        // Without commands, a property may be about the state in which the actors start.
+        // Without commands, a property may still check the actors' initial state.
         boolean idle = isIdle() && (properties().isEmpty() || target.workload() != Workload.NONE);
         return when(idle || decisive.stream().allMatch(this::wasNeverTried), NOTHING + String.join("; ", gaps())
                 + (idle ? "; send commands with clientsSend, and let the executions deliver them" : ""));
@@ -124,7 +124,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     /**
      * Returns the reason why a property counts as undecided. Executions to which it does not apply, such as those
-     * without a crash for a property about recovery, count neither way.
+     * without a crash for a property about recovery, are ignored.
      */
     private Optional<String> undecided(Invariant property) {
         long decided = count(Topic.CHECKED, property);

@@ -62,7 +62,7 @@ public record TestVerdict(
         ACCEPTED,
         /** The test failed, but all its failures are accepted. */
         KNOWN,
-        /** The test passed, although it is listed with a schedule in which it used to fail. */
+        /** The test passed, although it is listed as an accepted failure, with a schedule in which it used to fail. */
         FIXED,
         PASSED,
         SKIPPED;
@@ -96,7 +96,7 @@ public record TestVerdict(
     /**
      * The executions of a test.
      *
-     * @param firstFailed the 0-based index of the first failing execution; null if none did
+     * @param firstFailed the 0-based index of the first failing execution; null if none failed
      * @param seconds the test's portion of the real time that its class took
      * @param neglected true if the test is concurrent, but the time budget limited it to the default schedule
      * @param signatures the signatures of its failures

@@ -41,7 +41,7 @@ public record Verdict(int exit, String reason) {
      * Evaluates a run of existing tests.
      *
      * @param shard true for one of several shards of a run, which may be empty; the merged result is evaluated again
-     * @param setting what the user specifies to accept unsupported tests, such as an option
+     * @param setting the option or property that accepts unsupported tests
      */
     public static Verdict ofTests(List<TestVerdict> tests, boolean shard, String setting) {
         long unsupported = tests.stream().filter(test -> test.outcome() == TestVerdict.Kind.UNSUPPORTED).count();

@@ -112,7 +112,7 @@ public final class H2Server {
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> settings.put(pair[0].toUpperCase(Locale.ROOT), pair[1]));
         settings.keySet().removeAll(List.of("USER", "PASSWORD"));
-        // This URL differs from the one that is served, so the driver is not redirected again.
+        // This URL differs from the application's URL, so the driver is not redirected again.
         StringBuilder own = new StringBuilder(PREFIX + address(url).replaceAll("\\W", "_"));
         settings.forEach((key, value) -> own.append(';').append(key).append('=').append(value));
         return driver.connect(own.toString(), new Properties());

@@ -78,7 +78,7 @@ final class BrokerProcess {
     private final BrokerServer broker;
     private KafkaProducer<byte[], byte[]> producer;
 
-    /** Starts the broker with the given index in the calling process, and waits until it serves clients. */
+    /** Starts the broker with the given index in the calling process, and waits until it accepts clients. */
     BrokerProcess(KafkaBrokers.Layout layout, int index) throws Exception {
         this.layout = layout;
         address =

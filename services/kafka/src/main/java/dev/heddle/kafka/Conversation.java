@@ -25,7 +25,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/** The observer of a client's connection to a broker. It records acknowledgements, and takes notes for explanations. */
+/** The observer of a client's connection to a broker. It records acknowledgements, and adds notes for explanations. */
 final class Conversation implements Wiretap {
     private final SimulatedJvm jvm;
     private final StepNotes notes;

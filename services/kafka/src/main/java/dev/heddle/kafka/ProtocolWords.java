@@ -33,7 +33,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /**
- * The explanation clauses that describe a client's requests to one broker, and for their responses. Routine traffic
+ * The explanation clauses that describe a client's requests to one broker, and the broker's responses. Routine traffic
  * gets an empty string.
  */
 final class ProtocolWords {

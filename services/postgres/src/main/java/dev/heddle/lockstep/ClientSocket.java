@@ -71,8 +71,8 @@ public final class ClientSocket {
 
     /** Makes the process's writes fail, like a reset. */
     public void close() throws IOException {
-        // Closing alone may not take effect immediately: while another worker starts a program, that child shares the
-        // socket.
+        // Closing alone may not take effect immediately: a child process that another worker is launching briefly
+        // shares the socket.
         try (SocketChannel closing = channel) {
             if (closing.isOpen()) {
                 closing.shutdownInput().shutdownOutput();

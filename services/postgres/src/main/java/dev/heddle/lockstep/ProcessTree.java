@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * depends only on the order of their turns. Methods that throw an {@link IOException} need the {@link RealWorld}.
  */
 public final class ProcessTree implements AutoCloseable {
-    /** The address of a client that the server sees on its Unix socket instead of TCP. */
+    /** The address for a client that appears to the server as a Unix socket connection rather than TCP. */
     public static final long LOCAL_CLIENT = 0;
 
     private static final int ROOT_PID = 100;

@@ -31,7 +31,7 @@ public final class ScratchSpace {
             for attempt in 1 2 3 4 5 6 7 8 9; do rm -rf "$directory" && exit; sleep 1; done
             """;
 
-    /** The garbage collector would close the pipe of an unreachable process. */
+    /** Keeps the process reachable, because garbage collection would close its pipe. */
     private final Process janitor;
     private final Path root;
     private final boolean privileged;

@@ -32,7 +32,7 @@ public final class CommittedRows {
     private static final Pattern FULL = Pattern.compile("53300");
     /** The SQLSTATEs reported when a snapshot fails to write a page, because its files are read-only. */
     private static final Pattern CANNOT_EVICT = Pattern.compile("XX000|53000|58030");
-    /** Matches the ways to read the clock or a sequence without calling a function. */
+    /** Matches SQL that reads the clock or a sequence without calling a function. */
     private static final Pattern VOLATILE_READS =
             Pattern.compile("(?i)current_(date|time)|localtime|last_value|'(now|today|tomorrow|yesterday)'");
     private static final Pattern FUNCTION = Pattern.compile("(\\w+)\"?\\(");

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The observer of a client's end of a connection. It decodes the statements while their source lines are known. */
+/**
+ * The observer of a client's end of a connection. It decodes the statements as they are sent, while the calling source
+ * line is still known.
+ */
 final class SqlRequests implements Wiretap {
     private static final int PROTOCOL_MAJOR = 3;
     private static final String LOGIN = "login";
@@ -41,7 +44,7 @@ final class SqlRequests implements Wiretap {
         this.notes = notes;
     }
 
-    /** Returns the name with which the client logs in, or an empty string before the login. */
+    /** Returns the client's user name, or an empty string before the login. */
     String user() {
         return user;
     }

@@ -37,7 +37,7 @@ final class RunningSession implements Session {
     /** The random generator for the running step, or for code outside of steps. */
     private Rng rng;
     private long seed;
-    /** The number of loops that the same code has started. */
+    /** The number of loops started at the current nesting level. */
     private int loops;
     private final long connectsBefore;
     private final long contactsBefore;
@@ -176,7 +176,7 @@ final class RunningSession implements Session {
             T result = code.run();
             int status = HttpStatus.of(result);
             Reply kept = all.commands.reply(result == null ? "null" : result, false, null);
-            // Unlike a command, a session can expect a redirect.
+            // A session may expect a redirect, so it counts as a success here, unlike for a command.
             ended.accept(new Reply(kept.text(), kept.value(), status >= HttpURLConnection.HTTP_INTERNAL_ERROR,
                     status / 100 == 4));
             return result;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** The service by which the nodes of a cluster without seed nodes find each other, like Akka's Cluster Bootstrap. */
+/** A service that lets cluster nodes find each other without seed nodes, like Akka's Cluster Bootstrap. */
 final class Discovery {
     private static final long DISCOVERY_SECONDS = 1;
     /** The time after which a node that could not join looks for others again. */

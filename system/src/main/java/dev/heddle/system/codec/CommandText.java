@@ -38,7 +38,7 @@ public final class CommandText {
 
     /**
      * Returns a copy that checks the classes of the commands that it reads and writes. Without a check, a string can
-     * create an object of any class, so it must not come from a schedule.
+     * create an object of any class, so strings from schedules must always be checked.
      *
      * @param classCheck receives each class that is neither a plain value nor fixed by a field declaration, and may
      *     reject it with an {@link IllegalArgumentException}

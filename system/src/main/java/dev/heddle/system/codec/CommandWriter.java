@@ -101,7 +101,7 @@ final class CommandWriter {
         for (int i = 0; i < shape.names.size(); i++) {
             try {
                 String text = write(shape.value(value, i), shape.types.get(i));
-                // A secret needs its key, or it would not be masked.
+                // A secret is masked only if it is written with its field name.
                 boolean bare = shape.isCaseClass() && !Secrets.isSecret(shape.names.get(i), text);
                 texts.add(bare ? text : shape.names.get(i) + "=" + text);
             } catch (IllegalArgumentException e) {

@@ -48,7 +48,7 @@ final class Values {
     /** The classes to create for declared interfaces. The first class that implements the interface is used. */
     private static final List<Class<?>> COLLECTIONS = List.of(ArrayList.class, LinkedHashSet.class, TreeSet.class,
             ArrayDeque.class, LinkedHashMap.class, TreeMap.class);
-    /** The types that name collections. The first type that an object is an instance of is used. */
+    /** The types whose names are written for collections. The first matching type is used. */
     static final List<Class<?>> NAMED = List.of(Map.class, Set.class, List.class, Collection.class);
 
     static {

@@ -67,7 +67,7 @@ public final class ClientCommands {
         }
     }
 
-    /** Sets a command that a healthy system answers. */
+    /** Sets a command that a healthy system responds to. */
     public void probe(BiFunction<RandomSource, Client, ?> command) {
         requireOneSource(commands == null);
         if (probe != null) {
@@ -159,8 +159,7 @@ public final class ClientCommands {
     }
 
     private Reply uncopied(Object reply, boolean error, Translation translation) {
-        // Copying a value of a class that both sides know, such as a list, failed because its contents are from another
-        // version.
+        // If both sides have the class, as with a list, the copy failed because the contents are from another version.
         boolean misfit = translation.hasOtherClassFor(reply)
                 || translation.isKnownToScenario(reply) && translation.isValue(reply);
         if (!misfit) {

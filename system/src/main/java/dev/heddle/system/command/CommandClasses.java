@@ -64,8 +64,8 @@ final class CommandClasses {
     }
 
     /**
-     * Draws that make rare commands common: random yes-or-no choices have even odds, and the bounds of a range are
-     * favored.
+     * A random source that makes rare commands common: random yes-or-no choices have even odds, and the bounds of a
+     * range are favored.
      */
     private record EdgeSource(RandomSource uniform) implements RandomSource {
         @Override

@@ -45,7 +45,7 @@ final class DrawnCommands implements Commands {
 
     private record Sample(Object message, CommandSource source) {}
 
-    /** @param probe creates a command that a healthy system answers; null if there is none */
+    /** @param probe creates a command that a healthy system responds to; null if there is none */
     DrawnCommands(List<CommandSource> commands, BiFunction<RandomSource, Client, ?> probe, ClassLoader loader,
             Addresses addresses) {
         nobody = addresses.nobody();
@@ -134,14 +134,15 @@ final class DrawnCommands implements Commands {
     }
 
     /**
-     * Returns true if any source names the command's actor on a node. The command text does not identify its source.
+     * Returns true if any source sends to the command's receiving actor on the given node. The command text does not
+     * identify its source.
      */
     @Override
     public boolean sends(String text, String node) {
         return possibleSources(text, node).findAny().isPresent();
     }
 
-    /** Returns true if each source that may have sent a command to one node also names another node. */
+    /** Returns true if every source that could have sent the command to {@code from} can also send it to {@code to}. */
     boolean canRedirect(String text, String from, String to) {
         return sends(text, to) && possibleSources(text, from).allMatch(source -> source.nodes().contains(to));
     }

@@ -40,7 +40,8 @@ public abstract sealed class KeptReply {
             return end.thrown() != null ? end.thrown() : in(end.result());
         }
         KeptReply kept = (KeptReply) reply.value();
-        // An error with an exception cannot be copied. A property treats the original as a reply of an unknown class.
+        // An error reply that contains an exception cannot be copied. A property treats the original as a reply of an
+        // unknown class.
         return reply.error() && kept instanceof OfOtherVersion ? kept.original : kept.as(Object.class);
     }
 
@@ -98,7 +99,7 @@ public abstract sealed class KeptReply {
                     && Objects.equals(original, own.original);
         }
 
-        /** Returns a constant, because the text of a {@link Reply} already spreads the hashes. */
+        /** Returns a constant, because the text of a {@link Reply} already provides a well-distributed hash. */
         @Override
         public int hashCode() {
             return 0;

@@ -13,7 +13,7 @@ public final class HttpParser {
     /** An interim response such as "100 Continue", which precedes the final response. */
     private static final Pattern INTERIM = Pattern.compile("HTTP/\\S+ 10[023]\\b.*");
 
-    /** The bytes that are not yet part of a complete message, one per character. */
+    /** The bytes that are not yet part of a complete message, stored as one character each. */
     private final StringBuilder input = new StringBuilder();
     private final boolean answersHead;
     private boolean ended;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param knownReady true if the scenario itself says when the application is ready
  */
 record ApplicationPorts(Supplier<Stream<ProcessHost>> hosts, boolean knownReady) implements EntryPoints {
-    /** The time that a process is given to open a port: before the application has any open port, and afterwards. */
+    /** The time limits for a process to open a port, before and after the application has opened its first port. */
     private static final long FIRST_PORT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long OWN_PORT_NANOS = TimeUnit.SECONDS.toNanos(10);
 

@@ -7,7 +7,7 @@ import java.util.function.Function;
 /**
  * A classpath from which processes start.
  *
- * @param plugin creates the part of the classpath's actor library that its processes share
+ * @param plugin creates the actor library state shared by the processes on this classpath
  * @param main the main method of a program, or null for the scenario's classpath
  */
 public record Installation(

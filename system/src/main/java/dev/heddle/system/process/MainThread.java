@@ -163,8 +163,8 @@ final class MainThread {
     }
 
     /**
-     * Returns true if a failure now may happen in every execution, and so is a mistake in the scenario. After a fault
-     * that the process may have noticed, or in any execution but the first, a failure is a violation.
+     * Returns true if a failure at this point might occur in every execution, and so is a mistake in the scenario.
+     * After a fault that the process may have noticed, or in any execution but the first, a failure is a violation.
      */
     private boolean mayAlwaysFail() {
         return host.isInFirstExecution() && !node.host().hasLostContact()
@@ -182,8 +182,9 @@ final class MainThread {
     }
 
     /**
-     * Called when the application calls {@link System#exit}. After a fault, an error status is a way to recover. Before
-     * any fault, it is a failed start or a violation, except for a {@linkplain #crashesOnce single crash}.
+     * Called when the application calls {@link System#exit}. After a fault, exiting with an error status is a valid way
+     * to recover. Before any fault, it is a failed start or a violation, except for a {@linkplain #crashesOnce single
+     * crash}.
      */
     void exits(int status, boolean orderly) {
         FailedExit exit = new FailedExit(status, orderly);
@@ -208,7 +209,9 @@ final class MainThread {
         }
     }
 
-    /** Returns true if a halt now is the node's first crash, and a property checks that the application recovers. */
+    /**
+     * Returns true if halting now would be the node's first crash, and a property checks that the application recovers.
+     */
     private boolean crashesOnce() {
         return node.incarnation() == 1 && scenario.invariants.stream().anyMatch(property -> property.within() != null);
     }

@@ -85,7 +85,7 @@ final class ProcessHealth {
         return (endedByItself() ? endedNanos : world.nowNanos()) - launchedNanos;
     }
 
-    /** Returns true if more time cannot change the evidence. */
+    /** Returns true if waiting longer cannot change the evidence. */
     boolean isComplete() {
         return endedByItself() || hasServed() || host.process().node().up() && world.time().next() == null;
     }
@@ -104,7 +104,9 @@ final class ProcessHealth {
         return getsCommands() && !tookCommand && !listens() && !endedByItself() && !hasServed();
     }
 
-    /** Returns true if faults may have kept the process out of its cluster, so that it counts neither way. */
+    /**
+     * Returns true if faults may have kept the process out of its cluster, so that it counts as neither up nor failed.
+     */
     boolean wasKeptFromJoining() {
         return isLateToJoin() && !hadTimeToJoin() && !hasServed();
     }

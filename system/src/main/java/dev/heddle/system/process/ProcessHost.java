@@ -130,7 +130,8 @@ public final class ProcessHost implements NodeProcess {
         health.ended();
         runHooks();
         if (hooks == HookState.ENDED && (hadHooks || signaled && !plugin.isActive())) {
-            // No code may run after the hooks or the signal, so the pause comes before the next main method.
+            // No code may run after the shutdown hooks or the signal, so exit now and delay the next main method
+            // instead.
             pauseBeforeNextNanos = RESTART_NANOS;
             restartAfter(0);
         } else if (hooks == HookState.ENDED) {

@@ -12,7 +12,7 @@ public interface ProcessPlugin {
     /** Called when the start-up code has returned, with its result or null. */
     default void started(Object result) {}
 
-    /** Returns false if the process belongs to a group, and is not a full member of it now. */
+    /** Returns false if the process belongs to a group, but is not currently a full member. */
     default boolean hasJoined() {
         return true;
     }

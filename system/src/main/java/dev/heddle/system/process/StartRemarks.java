@@ -57,7 +57,7 @@ final class StartRemarks {
     private static Optional<Remark> remark(String name, List<Life> lives) {
         List<Life> failed = lives.stream().filter(life -> life.problem.isPresent()).toList();
         long longestNanos = failed.stream().mapToLong(Life::nanos).max().orElse(-1);
-        // A recently started process may still fail as an older one did.
+        // A recently started process may still fail in the same way as an earlier process.
         if (lives.stream().anyMatch(life -> life.problem.isEmpty() && life.evidence == Evidence.UP
                 && (life.complete || life.nanos > longestNanos))) {
             return Optional.of(new Remark(Remark.Topic.CAME_UP, name, ""));

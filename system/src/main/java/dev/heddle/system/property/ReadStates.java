@@ -40,7 +40,7 @@ public final class ReadStates implements States {
     private static final Pattern LABEL_END = Pattern.compile("[ .]");
     /** The number of most recent replies that a violation shows. */
     private static final int MAX_SHOWN = 3;
-    /** The start count in the view of a service, which runs on no node. */
+    /** The placeholder start count for a service's view, since a service has no node. */
     private static final int SERVICE = 0;
     /** The states for the property that this thread is evaluating, or null. */
     private static final ThreadLocal<ReadStates> JUDGED = new ThreadLocal<>();
@@ -113,7 +113,7 @@ public final class ReadStates implements States {
             throw HookError.wrong("a property", "reads the service " + service + ", which is not part of the"
                     + " scenario; pass it to uses(…), and keep it in a local variable, not in a static field");
         }
-        // Recording the queries that build the state would only duplicate it.
+        // Do not record the queries that build the state, because the state itself is recorded.
         S state = recordingIn(null, service::state);
         // A server's node is named after the first label of its host name.
         String node = LABEL_END.split(service.toString(), 2)[0];

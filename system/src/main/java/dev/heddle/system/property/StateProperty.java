@@ -42,7 +42,8 @@ public record StateProperty(String id, Definition scenario, Supplier<Predicate<S
         private long steps;
 
         /**
-         * The number of consecutive recent steps after which an actor was in a handler or a table could not be read.
+         * The number of consecutive steps, up to the latest, that could not be checked because an actor was in a
+         * handler or a table was unreadable.
          */
         private long blockedSteps;
 

@@ -19,7 +19,7 @@ final class Subjects {
     private final Map<Subject, Boolean> seen = new HashMap<>();
     /** The subjects whose empty list the property has tested with {@code isEmpty}. */
     private final Set<Subject> tested = new HashSet<>();
-    /** The subjects for which that test only guards a check of the list's contents. */
+    /** The subjects for which the emptiness test only guards a check of the list's contents. */
     private final Set<Subject> guarded = new HashSet<>();
     private boolean pretending;
 

@@ -87,7 +87,8 @@ final class TestSystem implements TargetSystem {
     @Override
     public void start(Node node) {
         progress = program.begin(world.history()::steps);
-        // A search learns of a fault later than its replay does, and both must reach the same verdict.
+        // Declare faults up front: a search would otherwise see a fault later than its replay does, and their verdicts
+        // could differ.
         if (!world.network().impairments().onLoopback().stream().allMatch(Impairment::isOrdinary)) {
             world.port().expectFaults();
         }

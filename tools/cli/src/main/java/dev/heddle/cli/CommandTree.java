@@ -70,7 +70,7 @@ final class CommandTree implements Runnable {
         } else {
             addAll(root);
         }
-        // The subcommands would inherit a header that is set before they are added.
+        // Set the header after adding the subcommands, or they would inherit it.
         root.getCommandSpec().usageMessage().header(EXAMPLES);
         ErrorReporter errors = new ErrorReporter(output);
         return root.setOut(new PrintWriter(environment.out(), true))

@@ -89,7 +89,7 @@ final class MergeCommand extends Subcommand {
     private static List<Path> resultFiles(Path directory) {
         try (Stream<Path> all = Files.walk(directory)) {
             List<Path> files = all.sorted().toList();
-            // If --out is among the results, a symbolic link could redirect the output.
+            // If --out is inside the results directory, a symbolic link could redirect the output.
             files.stream().filter(file -> !file.equals(directory) && Files.isSymbolicLink(file)).findFirst()
                     .ifPresent(link -> {
                         throw new UsageException(

@@ -86,7 +86,10 @@ final class Output {
         }
     }
 
-    /** Prints the first line of a search. With {@code --json} it goes to standard error if it names a fresh seed. */
+    /**
+     * Prints the first line of a search. With {@code --json} it goes to standard error if it contains a newly generated
+     * seed.
+     */
     void heading(String line) {
         line(line);
         if (json() && !seedGiven) {

@@ -135,7 +135,7 @@ final class TestCommand extends Subcommand {
             if (results.verdicts().stream().noneMatch(TestVerdict::isFailure)) {
                 throw new UsageException(message, e);
             }
-            // The run fails anyway, and its failures must reach the JSON and the exit code.
+            // The run fails anyway, so only warn: the JSON and the exit code must still report the test failures.
             output().remark(message);
         }
     }

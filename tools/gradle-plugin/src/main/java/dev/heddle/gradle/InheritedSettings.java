@@ -65,8 +65,8 @@ record InheritedSettings(Test from, Test to) {
     }
 
     private void inheritEnvironment() {
-        // The task keeps a copy of all variables. Unlike System.getenv, this also refreshes a cached copy when a
-        // variable is added.
+        // The task keeps a copy of all variables. Unlike System.getenv, this provider also makes Gradle refresh a
+        // cached copy when a variable is added.
         Map<String, String> ofGradle = to.getProject().getProviders().environmentVariablesPrefixedBy("").get();
         from.getEnvironment().forEach((name, value) -> {
             if (Objects.equals(to.getEnvironment().get(name), ofGradle.get(name))) {

@@ -24,7 +24,10 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
                 task(ofRoot, "heddleTestEnd", WholeBuild::requireResults));
     }
 
-    /** Keeps an earlier summary from outliving a compile error. Has no effect on a build without the task. */
+    /**
+     * Runs the start task before compilation, so that a compile error leaves no stale summary. Has no effect on a build
+     * without the task.
+     */
     void startBeforeCompiling(TaskContainer tasks) {
         // Match by name, because the compile tasks for other languages have no common type.
         tasks.configureEach(task -> {

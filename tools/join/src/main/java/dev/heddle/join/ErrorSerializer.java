@@ -10,8 +10,8 @@ import com.hazelcast.spi.exception.RetryableHazelcastException;
 import java.io.IOException;
 
 /**
- * Sends Hazelcast's errors as text. It replaces Java serialization, so that data from the network never creates other
- * objects.
+ * Sends Hazelcast's errors as text. It replaces Java serialization, so that data from the network cannot create
+ * arbitrary objects.
  */
 final class ErrorSerializer implements StreamSerializer<Object> {
     private static final int TYPE_ID = 1;

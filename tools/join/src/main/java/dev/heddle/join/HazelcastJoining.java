@@ -131,7 +131,7 @@ public final class HazelcastJoining implements Joining {
         }
     }
 
-    /** Returns the address of a host, with its port if it has one. Hazelcast ignores names in some cases. */
+    /** Returns the address of a host, with its port if it has one. Hazelcast ignores host names in some cases. */
     private static String resolved(String host, String own) {
         String name = host.replaceFirst(":[0-9]+$", "");
         try {

@@ -28,7 +28,7 @@ final class SharedQueue implements ExecutionQueue {
     private final Map<Thread, Worker> workers = new ConcurrentHashMap<>();
     /** This process's lowest execution number for each kind of failure. */
     private final Map<String, Long> failures = new ConcurrentSkipListMap<>();
-    /** This process's lowest failing execution after which no later execution is needed. */
+    /** This process's lowest-numbered failing execution that ends the search. */
     private volatile Map.Entry<String, Long> last;
     /** The other processes' failures, once all executions are finished. */
     private RepeatedFailures repeated;

@@ -196,7 +196,7 @@ public final class HeddleEngine implements TestEngine {
 
     private static boolean searchesScenario(TestDescriptor test) {
         MethodSource source = OfClass.source(test);
-        // Not every engine names a Java method, so the source cannot be asked for its method.
+        // Match by name, because not every engine's test source refers to a real Java method.
         return AnnotationSupport
                 .findAnnotatedMethods(source.getJavaClass(), HeddleTest.class, HierarchyTraversalMode.TOP_DOWN).stream()
                 .anyMatch(method -> method.getName().equals(source.getMethodName()));

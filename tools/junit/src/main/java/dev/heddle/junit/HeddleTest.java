@@ -31,7 +31,7 @@ public @interface HeddleTest {
     /** The seed: the same seed gives the same executions and the same result. */
     long seed() default 1;
 
-    /** The maximum number of executions; 0 means 1,000 without a time limit, and no maximum with one. */
+    /** The maximum number of executions; 0 means 1,000, or unlimited if a time limit is set. */
     long executions() default 0;
 
     /** The time limit for the search; 0 for no limit. */
@@ -40,7 +40,7 @@ public @interface HeddleTest {
     /** The time limit for minimizing a failure; 0 for no limit. */
     long minimizeTimeSeconds() default 0;
 
-    /** The number of nodes; 0 for the scenario's fixed number, or else 4. */
+    /** The number of nodes; 0 uses the scenario's fixed number if it has one, and 4 otherwise. */
     int nodes() default 0;
 
     /** The network. */

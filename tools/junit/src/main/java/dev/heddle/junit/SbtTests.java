@@ -102,7 +102,7 @@ public final class SbtTests implements Framework {
 
         @Override
         public String done() {
-            // sbt reports a class's error, unless another is thrown at the end of the run.
+            // Do not throw if a class had an error, because sbt would report this exception instead of that error.
             if (!results.isEmpty() && results.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
                 EmbeddedSuite
                         .failureOfRun(results.stream().flatMap(type -> type.join().stream()).toList(), List.of(),

@@ -22,7 +22,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
     private static final ExtensionContext.Namespace VERDICTS =
             ExtensionContext.Namespace.create(SimulatedExtension.class);
 
-    /** Runs the executions here, because a test timeout would limit the interceptor's wall-clock time. */
+    /** Runs the executions here, because in the interceptor they would count toward the test's timeout. */
     @Override
     public void beforeTestExecution(ExtensionContext context) {
         announce(context);

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer<String> log) {
     /**
      * The flags for a command that takes less than about 20 s, where the optimizing compiler costs more than it saves.
-     * Without that compiler, the JVM would reserve too little room for code.
+     * Without that compiler, the JVM would reserve too little space for the code cache.
      */
     static final List<String> SHORT_RUN = List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m");
 
@@ -32,7 +32,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
     private static final List<String> OWN_FLAGS = List.of(
             "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
             "-XX:-OmitStackTraceInFastThrow",
-            // With less inlining, the optimizing compiler takes less time from the workers.
+            // With less inlining, the optimizing compiler takes less CPU time away from the workers.
             "-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=80", "-XX:InlineSmallCode=600", "-XX:LoopOptsCount=5",
             "-Dsun.stdout.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
             // Makes reports suggest "mvn heddle:replay" instead of this JVM's own command line.
@@ -45,7 +45,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
     /** The prefix of result lines that are shown as soon as they are known. */
     private static final String RESULT = "result: ";
 
-    /** The exit code after Ctrl-C, and the time that Heddle then has to report. */
+    /** The exit code after Ctrl-C, and the time that Heddle is then given to report its results. */
     private static final int INTERRUPTED = 130;
     private static final int REPORTING_SECONDS = 5;
 

@@ -43,7 +43,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
 
     private static final String SKIPPING = "; or skip the goal with -Dheddle.skip";
 
-    /** The command-line properties that a replay does not need, or must not show. */
+    /** The properties omitted from the replay command, because they are unnecessary or must not be shown. */
     private static final Pattern NOT_REPLAYED =
             Pattern.compile("(?i)(heddle|maven|aether|style)\\..*|(it\\.)?test|.*(password|secret|token|key).*");
 
@@ -109,7 +109,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         end(false);
     }
 
-    /** Returns the index of the execution in whose directory the schedule was saved, or else 0. */
+    /** Returns the index of the plugin execution whose directory contains the schedule, or 0 if there is none. */
     private int firstRunner(int runners) {
         return IntStream.range(0, schedule == null ? 0 : runners)
                 .filter(i -> schedule.contains("/" + goalName() + "-" + (i + 1) + "/")).findFirst().orElse(0);
@@ -193,11 +193,11 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         return Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)) + "ms";
     }
 
-    /** Returns the command that replays a schedule, up to the file name. */
+    /** Returns the replay command, without the schedule's file name. */
     private String replayCommand() {
         List<String> profiles = session().getRequest().getActiveProfiles();
         Properties given = session().getUserProperties();
-        // Some plugins add their own properties to the user properties.
+        // Plugins can add user properties, so keep only those on the command line.
         String typed = System.getProperty("sun.java.command", "");
         return "mvn " + goal() + (profiles.isEmpty() ? "" : " -P" + String.join(",", profiles))
                 + given.stringPropertyNames().stream().sorted().filter(NOT_REPLAYED.asMatchPredicate().negate())
@@ -210,7 +210,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
 
     /**
      * Returns true if a schedule is in this module, or is in no module and names a class in this one. A missing file
-     * matches all modules, so that it is reported.
+     * matches every module, so that the error is reported.
      */
     private boolean isOfThisModule(Path file) throws IOException {
         Matcher target = TEST_CLASS.matcher(Files.isRegularFile(file) ? Files.readString(file) : "");
@@ -230,7 +230,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         }
     }
 
-    /** Returns a run's failure. A run that checked no tests is left to the build-wide verdict. */
+    /** Returns a run's failure. If the run checked no tests, the build-wide verdict decides. */
     private static Optional<MojoFailureException> failureOf(ResultJson result) {
         return Optional.of(result).filter(json -> json.number("exit") == FAILED || json.number("exit") == UNSUPPORTED)
                 .map(json -> new MojoFailureException(

@@ -30,7 +30,7 @@ record GivenProperties(Map<String, String> values) {
         return new GivenProperties(values);
     }
 
-    /** Applies these properties to a goal, overriding the POM, which Maven would otherwise give precedence to. */
+    /** Applies these properties to a goal, overriding the POM, which normally takes precedence. */
     void configure(HeddleMojo goal, MavenSession session, MojoExecution execution) throws MojoExecutionException {
         PlexusConfiguration given = new DefaultPlexusConfiguration("configuration");
         execution.getMojoDescriptor().getParameters().stream()

@@ -52,11 +52,11 @@ abstract class HeddleMojo extends AbstractMojo {
     @Parameter(property = "heddle.skip", defaultValue = "false")
     private boolean skip;
 
-    /** Skips the goal, like other tests. */
+    /** Skips the goal when tests are skipped. */
     @Parameter(property = "skipTests", defaultValue = "false")
     private boolean skipTests;
 
-    /** Skips the goal, like other tests. */
+    /** Skips the goal when tests are skipped. */
     @Parameter(property = "maven.test.skip", defaultValue = "false")
     private boolean mavenTestSkip;
 
@@ -126,7 +126,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return ofPom.overriddenBy(given);
     }
 
-    /** Returns false if a setting that this goal does not support is probably meant for another goal in the build. */
+    /** Returns true if unsupported settings cause a warning, or false if they are probably meant for another goal. */
     boolean warnsAboutOtherSettings() {
         return calledDirectly();
     }
@@ -272,7 +272,8 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     /**
-     * Deletes a goal's summaries for a module and for the whole build. Saved schedules are in subdirectories, and stay.
+     * Deletes a goal's summaries for a module and for the whole build. Saved schedules are in subdirectories, which are
+     * kept.
      */
     final void deleteSummaries(String goal, MavenProject module) throws IOException {
         EarlierResults.delete(summaryDirectory(goal), any -> true);
@@ -290,7 +291,7 @@ abstract class HeddleMojo extends AbstractMojo {
         return Path.of(session.getExecutionRootDirectory(), "target", "heddle", goal + "-summary");
     }
 
-    /** Deletes the reports with these names that an earlier run wrote. */
+    /** Deletes the named reports left by an earlier run. */
     final void deleteReports(List<String> names) throws IOException {
         EarlierResults.delete(reports(), TestReport.fileNames(names)::contains);
     }

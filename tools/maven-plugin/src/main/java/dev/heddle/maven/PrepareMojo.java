@@ -7,7 +7,7 @@ import org.apache.maven.project.MavenProject;
 
 /**
  * Deletes old summaries from the <code>test</code> goal in all modules, so that none survives a compile error.
- * That goal runs this one before it compiles.
+ * That goal invokes this one before compiling.
  */
 @Mojo(name = "prepare", defaultPhase = LifecyclePhase.VALIDATE, threadSafe = true)
 final class PrepareMojo extends HeddleMojo {

@@ -69,7 +69,7 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
      */
     private static String version(Plugin plugin, MavenProject project) {
         Set<String> libraries = libraries(project);
-        // A recent Surefire would run only the JUnit Platform tests.
+        // A recent Surefire would skip any tests that do not run on the JUnit Platform.
         boolean allOnPlatform = libraries.contains("junit-jupiter-api") && !libraries.contains("testng")
                 && (!libraries.contains("junit") || libraries.contains("junit-vintage-engine"));
         return allOnPlatform && lacksPlatform(plugin) ? RECENT_SUREFIRE : plugin.getVersion();
@@ -77,7 +77,7 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
 
     /**
      * Returns this runner with a Surefire version that supports JUnit 5, if the project uses JUnit 5 with an older
-     * version. Such a project also has JUnit 4, which may only be a dependency of a library such as Testcontainers.
+     * version. Such a project also has JUnit 4, possibly just as a dependency of a library such as Testcontainers.
      */
     Optional<TestRunner> forJunit5(MavenProject project) {
         return Optional.of(new TestRunner(plugin, RECENT_SUREFIRE, goal, id)).filter(recent -> !recent.equals(this)
@@ -95,7 +95,7 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
                 && plugin.getDependencies().isEmpty();
     }
 
-    /** Returns false for the usual ways of disabling an execution. */
+    /** Returns false if the phase is a value commonly used to disable an execution. */
     private static boolean isBound(String phase) {
         return phase == null || !List.of("", "none", "never").contains(phase);
     }

@@ -67,7 +67,7 @@ record MavenSettings(Settings settings) {
             try {
                 return Path.of(directory, "mvn").toRealPath().resolveSibling("../conf/settings.xml").toFile();
             } catch (IOException absent) {
-                // A later directory may contain it.
+                // Try the next directory on the PATH.
             }
         }
         return null;

@@ -40,7 +40,7 @@ public final class ResolverMain {
             Files.writeString(Path.of(arguments[0]), classpath(dependencies));
         } catch (RepositoryException | SettingsBuildingException | ModelBuildingException e) {
             System.err.println(e.getMessage());
-            // Only the causes explain why a download failed.
+            // Only the exception's causes explain why a download failed.
             Stream.iterate(e.getCause(), Objects::nonNull, Throwable::getCause).map(Throwable::getMessage)
                     .filter(message -> message != null && !e.getMessage().contains(message))
                     .reduce((outer, inner) -> outer.contains(inner) ? outer : inner).ifPresent(System.err::println);

@@ -7,7 +7,9 @@ import dev.heddle.akka.process.ProcessAdvice;
 import dev.heddle.loading.Advises;
 import scala.collection.immutable.Set;
 
-/** Advice that caches results of Akka Cluster's configuration checks, and records its resolver's decisions. */
+/**
+ * Advice that caches results of Akka Cluster's configuration checks, and records the split-brain resolver's decisions.
+ */
 public aspect ClusterCalls {
     @Advises(value = "akka.cluster.JoinConfigCompatChecker$", method = "removeSensitiveKeys")
     Object around(Config config) :

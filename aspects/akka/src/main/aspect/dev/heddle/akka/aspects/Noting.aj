@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigValue;
 import dev.heddle.akka.actor.ExplanationAdvice;
 import dev.heddle.loading.Advises;
 
-/** Advice needed only for explanations: it records where messages end up, and timeout settings. */
+/** Advice needed only for explanations: it records timeout settings and where messages end up. */
 public aspect Noting {
     @Advises(value = "akka.event.SubchannelClassification", method = "publish", optional = true)
     before(Object event) : execution(void akka.event.SubchannelClassification.publish(Object))

@@ -22,8 +22,8 @@ public aspect PersistenceCalls {
     }
 
     /**
-     * Starts a new handler for each command. After a write, a typed actor handles stashed commands in the same call as
-     * the journal's reply.
+     * Treats each command as a separate handler run. After a write, a typed actor handles stashed commands in the same
+     * call as the journal's reply.
      */
     @Advises(value = {"akka.persistence.typed.internal.Running$HandlingCommands",
         "akka.persistence.typed.state.internal.Running$HandlingCommands"}, method = "onCommand")

@@ -56,14 +56,16 @@ public aspect Systems {
         RemotingAdvice.terminates(system);
     }
 
-    /** Stops only the node if an actor throws an {@code Error}. The guardian would terminate the whole system. */
+    /**
+     * Stops only the node if an actor throws an {@code Error}. Otherwise the guardian would terminate the whole system.
+     */
     @Advises(value = "akka.actor.SupervisorStrategy", method = "handleFailure")
     boolean around(ActorContext supervisor, ActorRef child) :
             execution(boolean SupervisorStrategy.handleFailure(..)) && args(supervisor, child, ..) {
         return proceed(supervisor, child) || SharedAdvice.endsNode(supervisor, child);
     }
 
-    /** Starts no loggers in a scenario, whose systems log to the execution record. */
+    /** Skips the default loggers in a scenario, because its systems log to the execution record. */
     @Advises(value = "akka.actor.LocalActorRefProvider", method = "startDefaultLoggers")
     void around() : call(void akka.event.LoggingBus+.startDefaultLoggers(..)) && within(LocalActorRefProvider) {
         if (!ActorHost.runsScenario()) {

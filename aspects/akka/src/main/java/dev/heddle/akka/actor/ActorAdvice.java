@@ -149,8 +149,8 @@ public final class ActorAdvice {
     }
 
     /**
-     * Called before a context method that only the owning actor may call. Another thread may call it while a handler
-     * runs, because the handler may wait for that thread.
+     * Called before a context method that only the owning actor may call. Another thread may call it while a handler is
+     * running, because the handler may be waiting for that thread.
      */
     public static void usesContext(ActorCell cell, String method) {
         ScheduledMailbox mailbox = ((ControlledCell) cell).scheduledMailbox();

@@ -42,7 +42,7 @@ public abstract class ActorHost {
      * @param custom the scenario's function for rendering a message, or null
      * @param corruptions the scenario's function for generating variants of a message
      */
-    @SuppressWarnings("this-escape") // Texts does not look up names until actors are running.
+    @SuppressWarnings("this-escape") // The Texts object does not look up names until actors are running.
     protected ActorHost(SimulatedJvm jvm, Function<Object, String> custom, Function<Object, List<Object>> corruptions) {
         this.jvm = jvm;
         port = jvm.port();

@@ -8,7 +8,7 @@ public final class ActorIdentity {
     private final ActorCell cell;
     private final Endpoint endpoint;
     private final boolean application;
-    /** The number of calls that are running the actor's code. Calls nest if an actor invokes its own cell again. */
+    /** The nesting depth of calls into the actor's code. Calls nest if an actor invokes its own cell again. */
     int depth;
 
     /** True while the actor is handling a client's command, unless it has left the command unhandled. */

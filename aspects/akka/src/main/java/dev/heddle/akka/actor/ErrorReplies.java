@@ -4,7 +4,7 @@ import akka.actor.Status;
 import dev.heddle.system.reflection.Internals;
 import scala.util.Try;
 
-/** The replies that only indicate a system failure. */
+/** A check for replies that merely report a system failure. */
 final class ErrorReplies {
     private static final String STATUS_REPLY = "akka.pattern.StatusReply";
 

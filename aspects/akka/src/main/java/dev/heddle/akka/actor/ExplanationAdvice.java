@@ -117,7 +117,7 @@ public final class ExplanationAdvice {
                     .flatMap(settings -> paths(settings.config().root(), value)).map(full -> full.substring(1))
                     .filter(full -> full.endsWith(path)).sorted().findFirst().orElse(path);
             if (!name.contains(".")) {
-                // The last part of a path does not identify a setting.
+                // The last path segment alone is not enough to identify a setting.
                 return value;
             }
             boolean isDefault = value.origin().description().contains("reference.conf");
@@ -128,7 +128,10 @@ public final class ExplanationAdvice {
         });
     }
 
-    /** Returns the paths of a value, each with a leading dot. Most readers know only the last part of the path. */
+    /**
+     * Returns the paths of a value, each with a leading dot. Code that reads a setting usually knows only the end of
+     * its path.
+     */
     private static Stream<String> paths(ConfigValue within, ConfigValue value) {
         if (!(within instanceof ConfigObject object)) {
             return Stream.ofNullable(within == value ? "" : null);

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** The rules for reporting actor failures to the engine. */
 final class FailureReports {
     private static final Set<String> TYPED_WRAPPERS = Set.of("TypedActorFailedException", "UnstashException");
-    /** The messages with which a shard restarts if its remember-entities store times out or has stopped. */
+    /** The exception messages of a shard that restarts because its remember-entities store times out or has stopped. */
     private static final Pattern SHARD_RESTARTS =
             Pattern.compile("Async write timed out after .*|Remember entities store .* crashed");
 

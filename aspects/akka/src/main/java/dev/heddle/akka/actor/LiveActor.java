@@ -12,7 +12,7 @@ public record LiveActor(InternalActorRef ref, Census census) implements Census.I
 
     private static final int DEPTH_OF_TOP_LEVEL = 2;
 
-    /** Returns an item for a resource that is expected to end with the running actor, such as its timer. */
+    /** Wraps a tracked resource, such as a timer, so that it expires with the running actor. */
     public static Census.Item belonging(Census.Item item, Census census) {
         ActorIdentity owner = Activity.current().actor();
         return new Census.Item() {
@@ -43,7 +43,10 @@ public record LiveActor(InternalActorRef ref, Census census) implements Census.I
         return !ref.isTerminated();
     }
 
-    /** Returns true if the actor ends with an entity, or if it or an ancestor below the top level has a timeout. */
+    /**
+     * Returns true if the actor stops together with a sharded entity, or if it or an ancestor below the top level has a
+     * timeout.
+     */
     @Override
     public boolean expires() {
         String path = ref.path().toStringWithoutAddress();

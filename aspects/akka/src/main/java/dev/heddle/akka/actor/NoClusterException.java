@@ -4,8 +4,8 @@ import akka.ConfigurationException;
 
 /**
  * An exception thrown in an actor that uses Akka Cluster. If there is no cluster, Akka itself throws a configuration
- * exception, which applications catch to continue without a cluster. The execution is reported as unsupported only if
- * the exception is not caught.
+ * exception, which applications catch in order to run standalone. The execution is reported as unsupported only if the
+ * exception is not caught.
  */
 public final class NoClusterException extends ConfigurationException {
     private static final long serialVersionUID = 1;

@@ -26,7 +26,7 @@ public final class ScheduledMailbox extends Job {
     private final ActorIdentity actor;
     private final ActorHost host;
     private final Port port;
-    /** The messages that have a record, in arrival order. */
+    /** The messages that the engine has recorded, in arrival order. */
     private final Deque<Entry> entries = new ArrayDeque<>(1);
     /** The real mailbox while Akka has scheduled it to run, otherwise null. */
     private Mailbox mailbox;
@@ -113,7 +113,7 @@ public final class ScheduledMailbox extends Job {
     private void location() {
         waitsIn = processOfNext();
         if (waitsIn == null) {
-            // An actor on a crashed node handles no more messages, but it has to stop.
+            // An actor on a crashed node handles no more messages, but it still has to be stopped.
             deferred = actor.endpoint() == null || mailbox.hasSystemMessages();
             if (deferred) {
                 host.jvm().defer(this::runInBackground);
@@ -188,7 +188,7 @@ public final class ScheduledMailbox extends Job {
     }
 
     /**
-     * Returns the task for a turn whose message the engine does not know.
+     * Returns the task for a turn whose message is unknown to the engine.
      *
      * @param unrecorded true for a message without a record, such as an unstashed message; the task then runs within
      *     the current step

@@ -46,7 +46,7 @@ final class StoreOutages {
                     "a deadlock or too many connections in a journal or store were blamed on a fault"));
             return true;
         } else if (SqlErrors.hasState(failure, Objects::isNull)) {
-            // A pool reports no SQLSTATE if it has closed the connection.
+            // A connection pool reports no SQLSTATE if it has closed the connection.
             remarks.accept(new Remark(Remark.Topic.SOUGHT,
                     "an SQLException without an SQLSTATE in a journal or store was blamed on a fault"));
             return true;

@@ -1,2 +1,2 @@
-/** The members of a cluster, and the settings and data that they keep. */
+/** Cluster members, their settings and their data. */
 package dev.heddle.akka.cluster;

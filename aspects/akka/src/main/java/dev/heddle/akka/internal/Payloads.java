@@ -29,7 +29,7 @@ public final class Payloads {
         return written(serializer.identifier(), Serializers.manifestFor(serializer, object), bytes);
     }
 
-    /** Returns the output of a serializer in the running process. */
+    /** Wraps a serializer's output, tagged with the running application version. */
     public static StoredObject written(int serializer, String manifest, byte[] bytes) {
         return new Serialized(serializer, manifest, bytes, runningVersion());
     }

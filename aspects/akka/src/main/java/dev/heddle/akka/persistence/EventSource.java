@@ -20,7 +20,7 @@ final class EventSource {
 
     private final DatabaseCalls database;
     private final String text;
-    /** The time between fetches of a live query, or null if the query ends with the events that exist now. */
+    /** The time between fetches of a live query, or null if the query returns only the events that already exist. */
     private final Duration interval;
 
     /** The events that a query selects, and the elements that it produces from them. */

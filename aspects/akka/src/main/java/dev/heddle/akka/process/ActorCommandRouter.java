@@ -69,7 +69,7 @@ final class ActorCommandRouter {
             Activity.passOn(arriving ? arrived : null,
                     () -> receiver.tell(messages.message(command, new ActorClient(client)), client));
             if (!(receiver instanceof ActorRefWithCell)) {
-                // A stream stage has no handler that could report this.
+                // A stream stage has no handler that could report the command as handled.
                 SimulatedProcess process = SimulatedProcess.current();
                 process.jvm().port().handledCommand(process.node());
             }

@@ -233,7 +233,7 @@ final class NodeHost extends RemotingHost
         ActorCell parent = cellOf(cell.parent());
         String parentType = parent == null ? "" : parent.props().actorClass().getName();
         String path = pathOf(cell);
-        // A manager has a second child, whose class is nested in the manager's class.
+        // Exclude the singleton manager's other child, whose class is nested in the manager's class.
         boolean singleton = parentType.equals(SINGLETON_MANAGER) && !type.startsWith(SINGLETON_MANAGER);
         UniqueActor unique = parentType.equals(SHARD) ? new UniqueActor(UniqueActor.Kind.ENTITY, entity(path))
                 : singleton ? new UniqueActor(UniqueActor.Kind.SINGLETON, singleton(path)) : null;
@@ -245,7 +245,8 @@ final class NodeHost extends RemotingHost
         ActorIdentity actor = new ActorIdentity(cell, port.endpoint(node(), name), application);
         // Only the replicator directly below /system holds the application's data. The others belong to sharding.
         boolean showsState = application || type.equals(REPLICATOR) && path.lastIndexOf('/') + 1 == SYSTEM.length();
-        // Sharding has its own singletons and children, but the application's may be wrapped in Akka actors.
+        // Exclude sharding's internal singletons and children, but include application actors that are wrapped in Akka
+        // actors.
         boolean own = application || path.startsWith(USER) || parentType.equals(SHARD) && type.startsWith(WRAPPERS);
         if (showsState || own && unique != null) {
             actors.add(new Running(actor, own ? unique : null));

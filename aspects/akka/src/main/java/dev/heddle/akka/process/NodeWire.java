@@ -215,7 +215,7 @@ final class NodeWire implements ProcessWire {
             }
         }
 
-        /** Returns the time at which a message that is sent now stops waiting for a system at an address. */
+        /** Returns the time at which a message sent now expires if no system is listening at the address. */
         private long giveUpNanos(SystemAddress unknown) {
             if (process.hasPeers()) {
                 return port.nowNanos() + GIVE_UP_NANOS;

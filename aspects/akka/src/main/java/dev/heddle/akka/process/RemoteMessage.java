@@ -13,7 +13,7 @@ final class RemoteMessage extends Message {
     private final Consumer<Message> arrives;
 
     /**
-     * The parts that the copies of a message share.
+     * The data shared by all copies of a message.
      *
      * @param message the message before serialization, used for its text
      */

@@ -9,7 +9,9 @@ import dev.heddle.jvm.SimulatedProcess;
 import java.util.List;
 import java.util.function.Function;
 
-/** The actor systems of one process, with their network. Scenarios and tests differ only in the subclasses. */
+/**
+ * The actor systems of one process, with their network. Subclasses handle the differences between scenarios and tests.
+ */
 abstract class RemotingHost extends ActorHost {
 
     final SimulatedProcess process;

@@ -97,7 +97,8 @@ final class RemotingSettings {
     /** Returns how long Artery keeps a message if the peer's port refuses every connection. */
     Duration reconnectTimeout() {
         Duration backoff = remote.getDuration("artery.advanced.outbound-restart-backoff");
-        // Each attempt waits for the next handshake request. Artery counts only those that fail within the backoff.
+        // Each connection attempt waits for the next handshake request. Artery counts only attempts that fail within
+        // the backoff.
         boolean counted = backoff.compareTo(remote.getDuration("artery.advanced.handshake-retry-interval")) >= 0;
         Duration pauses = backoff.multipliedBy(BACKOFFS);
         return counted && pauses.compareTo(handshakeTimeout()) < 0 ? pauses : handshakeTimeout();

@@ -1,2 +1,2 @@
-/** The actor systems within processes: those of a scenario, and those of existing tests. */
+/** Actor systems that run in processes, for both scenarios and existing tests. */
 package dev.heddle.akka.process;

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * own counters never change, so each execution starts with the same values, and workers can share Akka's classes.
  */
 public final class StaticCounters {
-    /** Pairs of an original and its copy. A map would give the originals identity hashes. */
+    /** The original counters, each paired with its copy. Using a map would assign identity hashes to the originals. */
     private final List<Copy> copies = new ArrayList<>();
 
     private record Copy(Number original, Number value) {

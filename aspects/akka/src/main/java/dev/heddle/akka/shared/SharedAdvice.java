@@ -159,8 +159,8 @@ public final class SharedAdvice {
     }
 
     /**
-     * Lets new system actors start, so that a node finds them running, as it would in a reused system. Does nothing
-     * while an extension is being created, because the actors may need that extension.
+     * Lets new system actors start, so that they are already running when a node needs them, as in a reused system.
+     * Does nothing while an extension is being created, because the actors may need that extension.
      */
     public static void afterBackgroundWork() {
         if (node() != null && Activity.current().extensions(0) == 0) {

@@ -236,7 +236,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
 
     // ---- crashes ----
 
-    /** Stops all actors of a node that is down. Nothing they do has any effect. */
+    /** Stops all actors of a node that is down. Their remaining actions have no effect. */
     void crashed(NodeSlot slot) {
         whileStopping(() -> {
             mailboxes.removeIf(mailbox -> mailbox.actor().cell().isTerminated());

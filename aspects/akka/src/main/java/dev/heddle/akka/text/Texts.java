@@ -109,10 +109,7 @@ public final class Texts {
         return Hooks.call("messageText", () -> custom.apply(sent));
     }
 
-    /**
-     * Returns the messages that the {@code corrupt} fault may replace a message with. Keeps Akka Typed's adapter around
-     * each.
-     */
+    /** Returns the variants of a message for the {@code corrupt} fault. Each keeps its Akka Typed adapter wrapper. */
     public List<Object> corruptions(Object payload) {
         return Hooks.required("the scenario's corruptions", () -> corruptions.apply(Wrapping.sent(payload))).stream()
                 .map(other -> Wrapping.around(payload, other))

@@ -54,8 +54,8 @@ public final class ActorSpec<A, S> implements NodeSpec.Actor<S> {
     /**
      * Sets the state of a typed actor; see {@link #state(Function)}.
      *
-     * @param type the class of the behavior, or of the state that a persistent actor stores; while the class differs,
-     *     the node has no state
+     * @param type the class of the behavior, or of the state that a persistent actor stores; the node has no state
+     *     while the actual class does not match
      */
     @SuppressWarnings("unchecked")
     public <B, T> ActorSpec<A, T> state(Class<B> type, Function<B, T> read) {

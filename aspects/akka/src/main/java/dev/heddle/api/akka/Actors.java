@@ -69,7 +69,7 @@ public final class Actors {
     }
 
     /**
-     * Returns the property {@code reunited}: every node of a cluster is up again, and reaches all others.
+     * Returns the property {@code reunited}: every node of a cluster is up again, and can reach all the others.
      *
      * @param within the time allowed for this once all faults have ended
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days
@@ -95,8 +95,8 @@ public final class Actors {
 
     /**
      * Returns true if all running nodes of a cluster have the same distributed data. Requires a scenario with
-     * processes. Only nodes with the same classpath can be compared; the search result reports whether there were
-     * others.
+     * processes. Only nodes with the same classpath can be compared; the search result reports if some nodes could not
+     * be compared.
      */
     public static boolean dataConverges(States states) {
         ReadStates reading = (ReadStates) states;

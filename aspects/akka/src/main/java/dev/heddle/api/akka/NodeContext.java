@@ -21,7 +21,7 @@ public interface NodeContext {
     /**
      * Returns the address of a node's top-level actor. It stays valid across crashes: a message reaches the incarnation
      * that is running when the message is delivered. It equals that actor's own reference.
-     * The search ends if there is no such node.
+     * The search aborts if there is no such node.
      */
     ActorRef ref(String name);
 

@@ -74,7 +74,7 @@ public final class DockerStub {
         }
     }
 
-    /** @param action such as "started Docker Compose" */
+    /** @param action a description such as "started Docker Compose" */
     public static void refuse(String action) {
         throw refusal(action);
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Classic actors written as lambdas, and helpers that wait for actors. */
 public final class Reactions {
-    /** The timeout for everything that must happen. It is long enough for a busy machine. */
+    /** The timeout for anything that is expected to happen. It is long enough for a busy machine. */
     public static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 

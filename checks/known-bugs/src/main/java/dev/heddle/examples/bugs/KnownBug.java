@@ -48,7 +48,7 @@ record KnownBug(String report, String scenario, String affected, String unaffect
             new KnownBug("alpakka-kafka 872", "RevokedRecords", "alpakka-1.1.0", "alpakka-2.0.5", Map.of()),
             new KnownBug("alpakka-kafka 1263", "LostBatch", "alpakka-2.0.5", "alpakka-2.0.6", Map.of()));
 
-    /** The scenarios whose bug is an exception. Others throw exceptions on purpose. */
+    /** The scenarios whose bug shows up as an exception. Others throw exceptions on purpose. */
     static final Set<String> SHOWN_BY_EXCEPTION = Set.of("StaleStoreAnswer");
 
     private static KnownBug fixed(String report, String scenario) {

@@ -13,7 +13,7 @@ import scala.collection.Set;
 
 /** Alpakka Kafka 872: a source keeps emitting the buffered records of a partition that it has lost in a rebalance. */
 final class RevokedRecords {
-    /** The records that may have left the source before the rebalance. */
+    /** The number of records that may have left the source before the rebalance. */
     private static final int IN_FLIGHT = 2;
 
     private RevokedRecords() {}

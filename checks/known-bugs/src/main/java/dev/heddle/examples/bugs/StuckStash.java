@@ -7,7 +7,7 @@ import dev.heddle.api.Setup;
 import java.time.Duration;
 
 /**
- * A message unstashed on its own goes to a stale behavior if the actor unstashes with {@code Behaviors.same()}.
+ * An individually unstashed message goes to a stale behavior if the actor unstashes with {@code Behaviors.same()}.
  *
  * <p>In this scenario, a shop stashes its customers' requests until it opens, and then unstashes them one at a time.
  */

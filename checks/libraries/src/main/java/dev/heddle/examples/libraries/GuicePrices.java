@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/** Objects that Guice wires: a pool, a slow singleton that its threads request concurrently, and an interceptor. */
+/** Objects wired by Guice: a pool, a slow singleton that the pool threads request concurrently, and an interceptor. */
 @Singleton
 final class GuicePrices implements Prices {
     private final Executor pool;

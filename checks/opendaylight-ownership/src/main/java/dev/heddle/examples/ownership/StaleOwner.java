@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A reproduction of the stale owner, without Heddle. The three controllers run in this JVM and communicate over
+ * A reproduction of the stale-owner defect, without Heddle. The three controllers run in this JVM and communicate over
  * loopback. With the argument {@code control}, no controller crashes.
  */
 public final class StaleOwner {

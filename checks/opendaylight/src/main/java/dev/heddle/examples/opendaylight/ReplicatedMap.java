@@ -23,7 +23,7 @@ import org.opendaylight.yangtools.concepts.Identifier;
 
 /** One server of a replicated map built on OpenDaylight's {@link RaftActor}, with its default settings. */
 final class ReplicatedMap extends RaftActor implements RaftActorRecoveryCohort, RaftActorSnapshotCohort {
-    /** The map in a snapshot. */
+    /** The map as stored in a snapshot. */
     record MapState(TreeMap<String, Integer> map) implements Snapshot.State {}
 
     private final boolean ignoresOldVotes;

@@ -18,7 +18,7 @@ abstract class Controller extends AbstractActorWithTimers {
 
     private final Post post;
     private boolean master;
-    /** The rank of this controller's rules, or 0 while it is the standby. */
+    /** The generation number of this controller's rules, or 0 while it is the standby. */
     private int generation;
 
     Controller(Post post) {

@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Linearizability: there is an order of the clients' operations that respects real time and explains every reply
+ * Linearizability: there is an ordering of client operations that respects real time and explains every reply
  * (Herlihy and Wing, 1990).
  *
- * <p>Checked after each reply to a client, so an execution ends with the first reply that no order explains. Each
+ * <p>Checked after each reply to a client, so an execution ends with the first reply that no ordering explains. Each
  * part of the data is checked separately, which is exact, because linearizability is local (Herlihy and Wing, Theorem
  * 1).
  *

@@ -17,18 +17,18 @@ import java.util.Set;
  * <p>The search is depth first, as in Jeannette Wing and Chun Gong, "Testing and Verifying Concurrent Objects", 1993.
  * The operation that is <i>due</i> is the first answered operation that is not in the order yet. The next operation in
  * the order must have been invoked before the due operation was answered. Candidates are tried in an order that rarely
- * needs a second try: answered operations that change nothing, the due operation, operations after which the due
+ * needs backtracking: answered operations that change nothing, the due operation, operations after which the due
  * operation's reply is correct, and the others. Pending operations may be left out of the order; each one in it is a
  * <i>guess</i>.
  *
  * <p>The search skips the following without losing a solution: whenever a skipped branch leads to a valid order,
- * another branch leads to one that is no longer.
+ * another branch leads to one of equal or shorter length.
  * <ul>
  *   <li>A configuration that was visited before with the same guesses or fewer. A configuration is the set of answered
  *       operations in the order so far, with the state they lead to (Gavin Lowe, "Testing for Linearizability", 2017).
  *   <li>A guess that changes nothing, or after which the next operation leads to the state that it would have led to
  *       without the guess.
- *   <li>All operations of one kind except the first answered, because they are interchangeable.
+ *   <li>All operations of one kind except the one answered first, because they are interchangeable.
  *   <li>All alternatives to a read that may come next and has the right reply, because they can follow the read.
  * </ul>
  *

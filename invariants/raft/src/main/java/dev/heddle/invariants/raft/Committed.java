@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * with the first node seen to have committed it and that node's term. This class also tracks how far each node's log
  * has been checked. A crash does not reset that, because entries that agreed once agree forever.
  *
- * <p>There may be gaps: a server that starts from a snapshot never shows the entries below it.
+ * <p>There may be gaps: a server that starts from a snapshot never exposes the entries that the snapshot covers.
  */
 final class Committed {
     /** The placeholder command of a snapshot's last entry, of which only the term is known. */
@@ -77,7 +77,7 @@ final class Committed {
         return entries.get(index).term;
     }
 
-    /** Returns true if the log holds the committed entry at an index that both have. */
+    /** Returns true if the log holds the committed entry at an index present in both the log and this history. */
     boolean agrees(RaftLog log, long index) {
         Known known = entries.get(index);
         return known.term == log.termAt(index)

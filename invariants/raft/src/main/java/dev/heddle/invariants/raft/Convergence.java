@@ -29,19 +29,19 @@ import java.util.Set;
  * <p>In asynchronous time there are no false alarms. During the recovery phase messages take no time, so an election is
  * over before the next timer fires. A server whose log is behind may time out first and be denied votes, but it does
  * not delay the others, because only a granted vote or a leader resets their timers (§5.2). The first candidate with a
- * majority's votes wins. That takes at most two election timeouts, and one more with PreVote or CheckQuorum. Members
- * that are down or have stopped need not follow. A removed server that does not know of its removal may depose leaders
- * forever (§6), but there is time to converge between two of its elections, and converging once is enough.
+ * majority of the votes wins. That takes at most two election timeouts, and one more with PreVote or CheckQuorum.
+ * Members that are down or have stopped need not follow. A removed server that does not know of its removal may depose
+ * leaders forever (§6), but there is time to converge between two of its elections, and converging once is enough.
  *
- * <p>If links are severed permanently, Raft by itself promises nothing (Howard and Abraham, "Raft does not guarantee
+ * <p>If links are severed permanently, plain Raft guarantees nothing (Howard and Abraham, "Raft does not guarantee
  * liveness in the face of network faults", 2020). With PreVote and CheckQuorum (the thesis, §9.6 and §6.2) it converges
  * if there is a core: a majority of the members that reach each other in both directions. A leader without replies from
- * a majority steps down. Then the member of the core with the best log can win the core's pre-votes and votes. Once a
- * majority hears from a leader and responds to it, no other server gets a majority's pre-votes, so terms stop rising.
- * This is checked only if all servers have the same membership. The last leader must have remained leader for some
- * time, because each of several alternating leaders may look stable for a moment. Members that cannot reach the leader,
- * or that it cannot reach, need not follow. Without a core nothing is promised: the only server that reaches a majority
- * may lack entries (Ng, Haridi, Carbone, "Omni-Paxos", EuroSys 2023).
+ * a majority steps down. Then the member of the core with the most up-to-date log can win the core's pre-votes and
+ * votes. Once a majority hears from a leader and responds to it, no other server gets a majority of the pre-votes, so
+ * terms stop rising. This is checked only if all servers have the same membership. The last leader must have remained
+ * leader for some time, because each of several alternating leaders may look stable for a moment. Members that cannot
+ * reach the leader, or that it cannot reach, need not follow. Without a core nothing is promised: the only server that
+ * reaches a majority may lack entries (Ng, Haridi, Carbone, "Omni-Paxos", EuroSys 2023).
  *
  * @param stays how long a leader must keep its leadership if links are severed, or null if nothing is promised in that
  *     case

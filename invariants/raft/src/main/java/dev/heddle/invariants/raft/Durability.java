@@ -19,7 +19,7 @@ import java.util.function.ToLongFunction;
  * that the replying server holds at this index at that moment. From then on
  * <ol>
  *   <li>each leader of a term above that server's term must hold the entry, and
- *   <li>when a server loses the entry in a crash, a majority must still be able to hold it. A server that is down, or
+ *   <li>when a server loses the entry in a crash, a majority must still hold it. A server that is down, or
  *       has the entry in a snapshot, counts as holding it.
  * </ol>
  * A server that acknowledges an index beyond the end of its log violates the property immediately. Durability is
@@ -77,7 +77,7 @@ final class Durability extends RaftProperty {
     private final boolean[] crashed;
     /** The incarnation of each node when last seen. A restarted node may have lost acknowledged entries. */
     private final Object[] answering;
-    /** The term that each node led when last seen, or {@link #NONE} if it did not lead. */
+    /** The term in which each node was leader when last seen, or {@link #NONE} if it was not the leader. */
     private final long[] led;
     /** The membership that each node last reported, or {@link #NOTHING}. */
     private final Object[] shown;

@@ -11,8 +11,8 @@ import java.util.Map;
  *
  * <p>The leader of each term is remembered for the whole execution, across crashes.
  *
- * <p>There are no false alarms: this is the property itself. A server that believes it leads its term has been elected
- * in it. One server may lead a term twice.
+ * <p>There are no false alarms: this is the property itself. A server that believes it is the leader was elected in its
+ * current term. The same server may become leader twice in one term.
  */
 final class ElectionSafety extends RaftProperty {
     static final String ID = "election-safety";

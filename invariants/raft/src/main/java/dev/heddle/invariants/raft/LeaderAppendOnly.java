@@ -8,17 +8,17 @@ import java.util.List;
  * Leader Append-Only: a leader never overwrites or deletes entries in its log; it only appends new entries (the paper,
  * Figure 3, §5.3).
  *
- * <p>A leader's log is compared with its log at the previous check if the server led the same term then and was not
- * down in between. Entries below {@link RaftLog#firstIndex()} are compacted, not deleted.
+ * <p>A leader's log is compared with its log at the previous check if the server was already leader in the same term
+ * and was not down in between. Entries below {@link RaftLog#firstIndex()} are compacted, not deleted.
  *
  * <p>There are no false alarms. A server that stops leading, because of a newer term, a crash or a restart, cannot
- * lead the same term again: it voted for itself, and each candidacy begins a new term (§5.2). So both logs belong to
- * one leadership, and entries lost in a crash are not compared.
+ * become leader again in that term: it voted for itself, and each candidacy begins a new term (§5.2). So both logs
+ * belong to one period as leader, and entries lost in a crash are not compared.
  */
 final class LeaderAppendOnly extends RaftProperty {
     static final String ID = "leader-append-only";
 
-    /** The log of each node that leads; null for the others. */
+    /** The log of each leader; null for other nodes. */
     private final RaftLog[] logs;
     private final long[] terms;
 

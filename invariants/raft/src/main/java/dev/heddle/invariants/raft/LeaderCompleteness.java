@@ -10,9 +10,9 @@ import java.util.List;
  * leaders for all higher-numbered terms (the paper, Figure 3, §5.4).
  *
  * <p>The monitor stores each entry seen committed, with the current term of the first server whose commit index
- * covered it, and the last log of each leadership. An entry seen committed in term t must be in the log of every
- * leadership of a term above t, whichever of the two is seen first. Entries that the leader has compacted count as
- * present. The last entry of a snapshot counts as committed.
+ * covered it, and each leader's last log in each term. An entry seen committed in term t must be in the log of every
+ * leader of a term above t, whichever of the two is seen first. Entries that the leader has compacted count as present.
+ * The last entry of a snapshot counts as committed.
  *
  * <p>There are no false alarms. Let a server in term t cover index i with its commit index, and let e be its entry
  * there, or the last entry of its snapshot.
@@ -34,7 +34,7 @@ import java.util.List;
 final class LeaderCompleteness extends RaftProperty {
     static final String ID = "leader-completeness";
 
-    /** The leadership of a node in one term. */
+    /** A node's tenure as leader in one term. */
     private static final class Leadership {
         final int node;
         final long term;
@@ -48,7 +48,7 @@ final class LeaderCompleteness extends RaftProperty {
 
     private final Committed committed;
     private final List<Leadership> leaderships;
-    /** The last leadership of each node, or null. */
+    /** Each node's most recent tenure as leader, or null. */
     private final Leadership[] latest;
     private long highestTermLed = -1;
 

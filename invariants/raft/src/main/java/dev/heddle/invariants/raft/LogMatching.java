@@ -22,9 +22,9 @@ import java.util.List;
  * <p>There are no false alarms. A term has one leader, which creates at most one entry per index, always after the
  * same previous entry, and its log holds both as long as it leads. All other servers hold copies, which the
  * consistency check accepts only after that previous entry (§5.3). A crash may lose an unsynced entry. Its creator
- * cannot lead that term again, because term and vote are durable, so no other entry is created there. A server that
- * contradicts only its own past is left to Leader Append-Only: the server that sent it the other entry contradicts it
- * as well.
+ * cannot become leader again in that term, because term and vote are durable, so no other entry is created there. A
+ * server that contradicts only its own earlier log is left to Leader Append-Only: the server that sent it the other
+ * entry contradicts it as well.
  */
 final class LogMatching extends RaftProperty {
     static final String ID = "log-matching";
@@ -77,7 +77,8 @@ final class LogMatching extends RaftProperty {
     }
 
     /**
-     * Compares with the current logs first, since two current logs explain more than an entry that no longer exists.
+     * Compares with the current logs first, since a conflict between them is easier to understand than one with a
+     * deleted entry.
      */
     private Violation compareWithOthers(Cluster cluster, int node, RaftLog log, long from) {
         for (int other = 0; other < logs.length; other++) {

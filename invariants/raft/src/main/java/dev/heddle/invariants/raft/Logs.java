@@ -7,12 +7,12 @@ import java.util.Objects;
 final class Logs {
     private Logs() {}
 
-    /** Returns true if both logs hold the same entry at an index that both have. */
+    /** Returns true if both logs hold the same entry at an index that is present in both. */
     static boolean sameEntry(RaftLog a, RaftLog b, long index) {
         return a.termAt(index) == b.termAt(index) && sameCommand(a, b, index);
     }
 
-    /** Returns true if both logs hold the same command at an index that both have. */
+    /** Returns true if both logs hold the same command at an index that is present in both. */
     static boolean sameCommand(RaftLog a, RaftLog b, long index) {
         return Objects.equals(a.commandAt(index), b.commandAt(index));
     }

@@ -58,7 +58,7 @@ public final class RaftInvariants {
 
     /**
      * Returns {@code convergence}: after faults have stopped, a leader emerges, all members follow it, and commands
-     * are committed (§5.2, §5.6). For scenarios that declare {@code settles}.
+     * are committed (§5.2, §5.6). For scenarios that declare {@code recoversWithin}.
      */
     public static Invariant convergence() {
         return new Convergence(null);
@@ -69,7 +69,7 @@ public final class RaftInvariants {
      * are severed permanently, as long as a majority of the members reach each other in both directions. Then a leader
      * must emerge and remain leader, and commands must be committed.
      *
-     * @param stays how long the leader must have led by then; several times the longest election timeout
+     * @param stays how long the leader must have remained leader; several times the longest election timeout
      */
     public static Invariant convergence(Duration stays) {
         return new Convergence(stays);

@@ -28,7 +28,7 @@ public interface KafkaBrokers {
     /** Runs the broker with the given index in the calling process, until that broker has shut down. */
     void run(int broker) throws Exception;
 
-    /** Starts the broker with the given index in the calling process, and waits until it serves clients. */
+    /** Starts the broker with the given index in the calling process, and waits until it accepts clients. */
     void start(int broker) throws Exception;
 
     /** Returns true if a broker is running and the topics have been created. */

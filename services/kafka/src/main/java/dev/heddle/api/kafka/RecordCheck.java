@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 final class RecordCheck {
     private RecordCheck() {}
 
-    /** An invariant that reports the usual reason why it was not checked. */
+    /** An invariant wrapper that reports the likely reason if it was never checked. */
     private record OfRecords(Invariant checks) implements Invariant {
         @Override
         public String id() {

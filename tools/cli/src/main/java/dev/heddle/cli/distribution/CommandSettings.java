@@ -36,7 +36,7 @@ public final class CommandSettings {
 
     /**
      * The options that {@code merge} takes from a result file, which may come from an untrusted source. None of them
-     * names a file. The options that do are given to {@code merge} on its own command line.
+     * names a file. File options must be passed on the {@code merge} command line.
      */
     private static final Set<String> RECORDED = options(
             setting -> Settings.ofFuzz().contains(setting) && !OWN.contains(setting.option())
@@ -90,7 +90,7 @@ public final class CommandSettings {
 
     /** Returns true if the list could have come from {@link #arguments}, and so cannot make {@code fuzz} use a file. */
     public static boolean areRecorded(List<String> arguments) {
-        // The command line would read an argument that begins with @ as the name of a file with more arguments.
+        // Picocli would read an argument that begins with @ as the name of a file with more arguments.
         return !arguments.isEmpty() && arguments.get(0).matches("[^-@\"'\\s].*") && arguments.stream().skip(1)
                 .allMatch(option -> RECORDED.stream().anyMatch(name -> option.startsWith(name + "=")));
     }

@@ -28,7 +28,7 @@ final class JoinJar {
                     + "; 'mvn package -pl tools/join -am' builds both");
         }
         try {
-            // The application cannot see this loader, so it may have its own version of Hazelcast.
+            // The application cannot see this loader, so the application is free to use its own version of Hazelcast.
             ClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, JoinJar.class.getClassLoader());
             return ServiceLoader.load(Joining.class, loader).findFirst().orElseThrow();
         } catch (MalformedURLException e) {

@@ -50,7 +50,7 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
             """;
 
     /**
-     * Reads a project, and writes nothing.
+     * Reads a project, without writing any files.
      *
      * @param wanted the name of the main class or a suffix of that name, or null for the project's only main class
      * @throws UsageException if the directory has no build file, or does not contain exactly one such class

@@ -19,7 +19,7 @@ final class RecordingIncluder
             ConfigIncluderURL,
             ConfigIncluderClasspath {
     private final SortedSet<String> missing = new TreeSet<>();
-    /** The library's own includer, which it supplies before the first include. */
+    /** The default includer, which the config library supplies before the first include. */
     private ConfigIncluder standard;
 
     SortedSet<String> missing() {

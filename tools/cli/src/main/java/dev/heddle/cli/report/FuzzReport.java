@@ -170,7 +170,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     /**
-     * Returns a note that a failure signature is accepted or has a saved failure. Otherwise returns an empty string.
+     * Returns a suffix for a failure signature: a note that it is accepted, the name of its saved schedule, or an empty
+     * string.
      */
     private String fate(String cause) {
         return result.plan().accepts(cause) ? "  (accepted)" : result.failures().stream()

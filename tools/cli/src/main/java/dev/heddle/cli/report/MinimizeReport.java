@@ -34,7 +34,7 @@ public record MinimizeReport(MinimizedFailure result) {
                 : JsonParts.rejected(result.verification());
     }
 
-    /** Returns the JSON member {@code minimized}, or null if minimization was refused. */
+    /** Returns the JSON member {@code minimized}, or null if the schedule could not be minimized. */
     public Json json() {
         Minimized minimized = result.minimized();
         if (minimized == null) {

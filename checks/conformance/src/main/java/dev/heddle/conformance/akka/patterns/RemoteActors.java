@@ -34,7 +34,9 @@ import dev.heddle.conformance.akka.Reactions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Patterns for actors that talk to another node. The second node serves, and the first node reports. */
+/**
+ * Patterns for actors that talk to another node. The second node acts as the server, and the first reports the outcome.
+ */
 final class RemoteActors {
     private RemoteActors() {}
 

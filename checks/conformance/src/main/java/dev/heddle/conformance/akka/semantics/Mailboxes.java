@@ -49,12 +49,12 @@ final class Mailboxes {
 
     private Mailboxes() {}
 
-    /** Starts an actor as a child, because a new top-level actor has a provisional mailbox for a while. */
+    /** Starts an actor as a child, because a new top-level actor starts with a temporary mailbox. */
     private static void startAsChild(Host host, Props props) {
         tell(host.actor((context, message) -> context.actorOf(props)), "start");
     }
 
-    /** Starts a recorder that sends these messages to itself, so that they are all in its mailbox at once. */
+    /** Starts a recorder that sends these messages to itself, so that they are all in its mailbox at the same time. */
     private static Events sendToSelf(Host host, Object... messages) {
         Events events = new Events();
         startAsChild(host, setup(context -> {

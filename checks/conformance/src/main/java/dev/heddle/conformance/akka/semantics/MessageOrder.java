@@ -31,7 +31,9 @@ final class MessageOrder {
         return events.inOrder(5);
     }
 
-    /** A message is in the mailbox when {@code tell} returns, so no consequence of a later message overtakes it. */
+    /**
+     * A message is in the mailbox when {@code tell} returns, so nothing triggered by a later message can overtake it.
+     */
     @Allows("direct relayed")
     static Object directThenRelayed(Host host) throws Exception {
         Events events = new Events();

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Races on fields and maps, and the ways to prevent them. No outcome needs more than an interleaving of threads. */
+/** Races on fields and maps, and the ways to prevent them. Thread interleaving alone explains every outcome. */
 final class SharedMemory {
     private SharedMemory() {}
 
@@ -94,7 +94,7 @@ final class SharedMemory {
         return counter.count;
     }
 
-    /** Two different monitors protect nothing. */
+    /** Synchronizing on two different monitors gives no protection. */
     @Allows({"1", "2"})
     static Object differentMonitors(Host host) throws Exception {
         Counter counter = new Counter();
