@@ -11,13 +11,11 @@ import dev.heddle.akka.internal.PersistenceMessages;
 import dev.heddle.akka.runtime.StaticCounters;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import java.util.List;
 import java.util.function.Function;
@@ -27,7 +25,7 @@ import java.util.function.UnaryOperator;
  * The link between one actor system under test and the engine. The subclasses decide which node an actor belongs to:
  * the nodes of a scenario either share one system, or each has its own.
  */
-public abstract class ActorHost {
+public abstract class ActorHost implements ScheduledMailbox.Nodes {
     /** The counters for code that runs outside any process, such as the scenario method. */
     private static final StaticCounters OUTSIDE = new StaticCounters();
 
@@ -73,9 +71,6 @@ public abstract class ActorHost {
     /** Called before a message or a system message is enqueued. */
     protected void sends(Cell receiver, Object message) {}
 
-    /** Returns a node's most recently started process. */
-    public abstract SimulatedProcess process(Node node);
-
     /**
      * Returns the identity of a new actor: its node, its name in schedules, and whether it belongs to the application.
      */
@@ -101,6 +96,7 @@ public abstract class ActorHost {
         return false;
     }
 
+    @Override
     public final SimulatedJvm jvm() {
         return jvm;
     }

@@ -5,11 +5,13 @@ import akka.dispatch.Mailbox;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.NamedTask;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.Pool;
 import dev.heddle.jvm.Pool.Job;
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import java.util.ArrayDeque;
@@ -24,7 +26,7 @@ import java.util.concurrent.Executor;
  */
 public final class ScheduledMailbox extends Job {
     private final ActorIdentity actor;
-    private final ActorHost host;
+    private final Nodes nodes;
     private final Port port;
     /** The messages that the engine has recorded, in arrival order. */
     private final Deque<Entry> entries = new ArrayDeque<>(1);
@@ -44,6 +46,14 @@ public final class ScheduledMailbox extends Job {
     /** A message that is handled before those in the mailbox, or null. */
     private Entry overtaking;
 
+    /** The processes of the nodes that use an actor system. */
+    public interface Nodes {
+        SimulatedJvm jvm();
+
+        /** Returns a node's most recently started process. */
+        SimulatedProcess process(Node node);
+    }
+
     private static final class Entry {
         final Envelope envelope;
         final Pending pending;
@@ -57,10 +67,10 @@ public final class ScheduledMailbox extends Job {
         }
     }
 
-    public ScheduledMailbox(ActorIdentity actor, ActorHost host) {
+    public ScheduledMailbox(ActorIdentity actor, Nodes nodes) {
         this.actor = actor;
-        this.host = host;
-        port = host.jvm().port();
+        this.nodes = nodes;
+        port = nodes.jvm().port();
     }
 
     public ActorIdentity actor() {
@@ -116,12 +126,12 @@ public final class ScheduledMailbox extends Job {
             // An actor on a crashed node handles no more messages, but it still has to be stopped.
             deferred = actor.endpoint() == null || mailbox.hasSystemMessages();
             if (deferred) {
-                host.jvm().defer(this::runInBackground);
+                nodes.jvm().defer(this::runInBackground);
             }
             return;
         }
         if (!actor.isTop()) {
-            host.jvm().becomesConcurrent();
+            nodes.jvm().becomesConcurrent();
         }
         Executor executor = threads.of(waitsIn);
         if (executor instanceof Pool pool) {
@@ -144,7 +154,7 @@ public final class ScheduledMailbox extends Job {
             Entry entry = mailbox.hasSystemMessages() ? null : entryOf(Queues.peek(mailbox));
             endpoint = entry == null || !entry.pending.isQueued() ? null : entry.pending.receiver();
         }
-        SimulatedProcess process = endpoint == null ? null : host.process(endpoint.node());
+        SimulatedProcess process = endpoint == null ? null : nodes.process(endpoint.node());
         return process != null && process.isAlive() ? process : null;
     }
 

@@ -10,6 +10,7 @@ import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.akka.actor.Receiver;
+import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
@@ -23,7 +24,7 @@ final class NodeSlot {
     final Node node;
     /** The watches that are deferred until the node's first start. */
     final List<SystemMessage> earlyWatches = new ArrayList<>();
-    NodeRef ref;
+    AddressRef ref;
     SimulatedProcess process;
     /** The node's top-level actor, or null if the node is down. */
     ActorIdentity top;
