@@ -177,6 +177,8 @@ class HeddleTestTest {
         }
     }
 
+    static class Derived extends Outer {}
+
     /** The result of one test case. */
     private record Said(String name, TestExecutionResult.Status status, String message) {}
 
@@ -412,6 +414,12 @@ class HeddleTestTest {
         List<String> messages = EngineTestKit.engine("heddle-scenarios").selectors(selectClass(Overloaded.class))
                 .execute().containerEvents().failed().stream().map(event -> said(event).message()).toList();
         assertEquals(List.of("two scenarios are named 'neverSpills'; rename one of the methods"), messages);
+    }
+
+    @Test
+    void anInheritedInnerClassRuns() {
+        assertHas(only(finished(EngineTestKit.engine("heddle-scenarios").selectors(selectClass(Derived.class)))),
+                TestExecutionResult.Status.FAILED);
     }
 
     @Test

@@ -6,9 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.ClassSelector;
@@ -30,7 +30,7 @@ final class ScenarioResolver implements SelectorResolver {
         Set<DiscoverySelector> children = new LinkedHashSet<>();
         methods(type).forEach(method -> children.add(DiscoverySelectors.selectMethod(type, method)));
         // Build tools select only the outer class of @Nested tests.
-        Stream.of(type.getDeclaredClasses()).filter(HeddleEngine::isInner)
+        ReflectionSupport.findNestedClasses(type, HeddleEngine::isInner)
                 .forEach(inner -> children.add(DiscoverySelectors.selectClass(inner)));
         return children.isEmpty() ? Resolution.unresolved()
                 : context.addToParent(parent -> Optional.of(new ScenarioDescriptor(parent, type)))
