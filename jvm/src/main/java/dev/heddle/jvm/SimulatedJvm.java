@@ -321,7 +321,7 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Runs the engine's loop as an observer, and then checks that no JDK class has escaped control.
+     * Runs the engine's loop, and then checks that every JDK class that needed rewriting was rewritten.
      *
      * @throws IllegalStateException if a class could not be rewritten, so that the execution has no valid result
      */

@@ -48,8 +48,8 @@ public final class SecretStore {
             return Matcher.quoteReplacement(values.get(number - 1));
         });
         if (!maskKnown(restored).equals(maskKnown(text))) {
-            throw new IllegalArgumentException("a mask in '" + text + "' does not follow the key of a secret; write a"
-                    + " value instead of the mask");
+            throw new IllegalArgumentException("a mask in '" + text + "' is not preceded by the name of a secret;"
+                    + " replace it with the actual value");
         }
         return restored;
     }

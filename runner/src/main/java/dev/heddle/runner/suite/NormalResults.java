@@ -171,8 +171,8 @@ final class NormalResults {
     }
 
     /**
-     * Returns the worst result among the fixture and all invocations of a test method, or null. Heddle may know only
-     * the first invocations of an unsupported method.
+     * Returns the worst result among the fixture and all invocations of a test method, or null. If the test is
+     * unsupported, Heddle may have seen only its first few invocations.
      */
     private static NormalRun.Result worst(Map<String, NormalRun.Result> results, String test) {
         return results.keySet().stream().filter(name -> !name.equals(NormalRun.NOT_RUN))

@@ -208,7 +208,7 @@ public final class ReadStates implements States {
         } catch (IllegalArgumentException e) {
             throw HookError.wrong("a property", "reads the " + state.getClass().getSimpleName() + " on " + node
                     + ", which has a different classpath and cannot be copied (" + e.getMessage()
-                    + "); only count such actors, or check the replies to clients");
+                    + "); count these actors without reading their state, or check the replies to clients");
         }
     }
 
