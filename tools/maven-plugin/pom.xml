@@ -12,7 +12,7 @@
   <artifactId>heddle-maven-plugin</artifactId>
   <packaging>maven-plugin</packaging>
   <name>Heddle: Maven plugin</name>
-  <description>Replays a corpus of schedules and fuzzes scenarios of Akka and Pekko actors.</description>
+  <description>Replays regression schedules and fuzzes scenarios of Akka and Pekko actors.</description>
 
   <prerequisites>
     <maven>3.8.1</maven>

@@ -9,7 +9,7 @@ def junit = new File(basedir, 'target/surefire-reports/TEST-com.example.GlassTes
 says junit, 'tests="2" errors="0" skipped="0" failures="0"'
 says junit, 'name="neverSpills() mended.schedule"'
 says junit, 'name="neverSpills() fuzz seed 1, 50 executions"'
-// The corpus comes before the other tests, and those before fuzzing.
+// The regression schedules come before the other tests, and those before fuzzing.
 def log = new File(basedir, 'build.log').text
 def order = [':replay', 'Running com.example.GlassTest', ':fuzz'].collect { log.indexOf(it) }
 assert !order.contains(-1) && order == order.sort(false)
@@ -19,6 +19,7 @@ if (log.readLines().any { it.startsWith('[') && it.contains('sun.misc.Unsafe') }
 }
 // Any command runs with the project's classpath.
 assert log.substring(log.indexOf(':run (default-cli)')).contains('com.example.GlassScenario')
+says log.substring(log.indexOf(':test (default-cli)')), '1 passed'
 // The tests have no provider for SLF4J, and Heddle does not need one.
 assert !log.contains('SLF4J')
 return true

@@ -26,6 +26,11 @@ enum FrameworkHook {
             }
         }
     },
+    /** Heddle's own engine, whose scenarios are not existing tests. It overrides {@link #PLATFORM_RUN}. */
+    SCENARIOS_RUN("dev/heddle/junit/ScenarioEngine", PLATFORM_RUN.method, PLATFORM_RUN.descriptor, true) {
+        @Override
+        void collect(Object engine, Object request, SelectedTests tests) {}
+    },
     PLATFORM_FILTER("org/junit/platform/engine/support/descriptor/", "removeFromHierarchy", "()V", false) {
         @Override
         void collect(Object descriptor, Object none, SelectedTests tests) {

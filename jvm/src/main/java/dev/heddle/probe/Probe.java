@@ -57,10 +57,12 @@ public final class Probe {
     /** Called by the JVM. The option is the file to write. */
     public static void premain(String file, Instrumentation jvm) {
         result = Path.of(file);
+        String scenarioEngine = FrameworkHook.SCENARIOS_RUN.owner;
         jvm.addTransformer(new ClassFileTransformer() {
             @Override
             public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain in, byte[] bytes) {
-                if (loader == null || name == null || name.startsWith("dev/heddle/")) {
+                if (loader == null || name == null
+                        || name.startsWith("dev/heddle/") && !name.equals(scenarioEngine)) {
                     return null;
                 }
                 try {
