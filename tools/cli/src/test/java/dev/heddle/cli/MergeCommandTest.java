@@ -40,7 +40,7 @@ class MergeCommandTest {
     }
 
     @Test
-    void mergedSharesGiveTheFilesOfOneSearch() throws IOException {
+    void mergedShardsGiveTheFilesOfOneSearch() throws IOException {
         String[] search = {
             "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--keep-going", "--executions", "60"
         };
@@ -62,7 +62,7 @@ class MergeCommandTest {
     }
 
     @Test
-    void missingShareIsAnErrorUnlessTheOthersFoundSomething() {
+    void missingShardIsAnErrorUnlessTheOthersFoundSomething() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "2/2");
         assertRefused("the results of 1/2 are missing or incomplete, and the others found nothing");
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
@@ -70,14 +70,26 @@ class MergeCommandTest {
     }
 
     @Test
-    void sharesOfDifferentSearchesAreRefused() {
+    @Tag("long")
+    void doesNotReportTheCoverageOfItsOwnProcess() {
+        String shards = directory.resolve("shards").toString();
+        CliRun shard = CliRun.distribution(
+                "fuzz", "pingpong", "--seed", "1", "--executions", "5", "--shard", "1/1", "--out", shards);
+        assertTrue(shard.toString().contains(" lines ran"), shard.toString());
+        CliRun merged = CliRun.distribution("merge", shards, "--out", directory.resolve("merged").toString());
+        assertEquals(ExitCode.OK, merged.exit(), merged.toString());
+        assertFalse(merged.toString().contains(" lines ran"), merged.toString());
+    }
+
+    @Test
+    void shardsOfDifferentSearchesAreRefused() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
         run("shards", "fuzz", "toy", "--seed", "8", "--executions", "10", "--shard", "2/2");
         assertRefused("--seed is '7' here and '8' in another one");
     }
 
     @Test
-    void sharesMustAcceptTheSameCauses() throws IOException {
+    void shardsMustAcceptTheSameCauses() throws IOException {
         for (String shard : List.of("1/2", "2/2")) {
             Path causes = Files.writeString(directory.resolve("causes.txt"), "toy\n  fails with " + shard);
             run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", shard, "--accept=" + causes);
@@ -87,7 +99,7 @@ class MergeCommandTest {
     }
 
     @Test
-    void sharesMayDifferInTheirOutput() {
+    void shardsMayDifferInTheirOutput() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "2/2", "--quiet");
 
