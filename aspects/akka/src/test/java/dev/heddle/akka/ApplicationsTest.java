@@ -84,7 +84,7 @@ class ApplicationsTest {
             late | 4s cut n2 -> n1; 6s reset n2 -> n1; 8s heal all | ''
             large | | threw akka.remote.OversizedPayloadException
             nowhere | | refused: n2 sent a message to akka://app@127.0.0.1:7009
-            http | 3s command c1 -> n1 GET / [User: ann] | answer [status=200, body="hello ann"]
+            http | 3s command c1 -> n1 GET / [User: ann] | HttpReply[status=200, body="hello ann"]
             service | | /eur 5
             service | 1s fail-call n1 #2 | failed
             webSocket | | echo
@@ -146,7 +146,7 @@ class ApplicationsTest {
         for (StepRecord step : recorder.record().steps()) {
             step.output().log().stream().filter(line -> line.level().equals("OUT")).map(LogLine::text)
                     .forEach(seen::add);
-            step.output().replies().forEach(response -> seen.add(response.text().replaceFirst(".*Answer", "answer ")));
+            step.output().replies().forEach(response -> seen.add(response.text()));
             if (step.output().uncaught() != null) {
                 seen.add("threw " + step.output().uncaught().exception().split(":")[0]);
             }

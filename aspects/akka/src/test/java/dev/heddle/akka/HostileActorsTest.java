@@ -98,7 +98,7 @@ class HostileActorsTest {
             a property has no name                        2   a property has no name; the first argument of always, neve
             a property has a strange name                 10  counter has list=[], count=2
             a ready made property is given twice          2   two properties are named 'no-dead-letters'; give each its
-            an optional property needs more time          2   the property 'no-progress' needs a longer recovery phase
+            an optional property needs more time          2   the property 'no-progress' needs a longer recovery phase t
             a memory cannot be created                    2   the invariant p threw IllegalStateException: no memory (at
             a command has control characters              10  counter has list=[], count=2
             a command has odd values                      10  counter has list=[], count=2
