@@ -66,9 +66,10 @@ final class PlatformEngine implements TestFramework {
                     all.add(new PlatformEngine(engine, requests));
                 }
             } catch (ServiceConfigurationError e) {
-                // Heddle's engine, and those on Heddle's classpath, implement another class loader's copy of the
-                // interface.
-                if (!String.valueOf(e.getMessage()).contains("not a subtype")) {
+                // The engines on Heddle's classpath implement another class loader's copy of the interface. Heddle's
+                // own engines may also fail to link in this loader, and are not needed.
+                String message = String.valueOf(e.getMessage());
+                if (!message.contains("not a subtype") && !message.contains("dev.heddle.junit.")) {
                     throw e;
                 }
             }
