@@ -256,7 +256,8 @@
     <profile>
       <id>checks</id>
       <properties>
-        <test.tier>any() | none()</test.tier>
+        <!-- .ci/nightly also runs the long tests on Pekko. -->
+        <test.tier>!long &amp; !nightly</test.tier>
       </properties>
     </profile>
   </profiles>

@@ -21,6 +21,7 @@ import org.junitpioneer.jupiter.SetSystemProperty;
  */
 @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
 @Tag("long")
+@Tag("nightly")
 class HostileTest {
     private static final int PLACE_WIDTH = 22;
 

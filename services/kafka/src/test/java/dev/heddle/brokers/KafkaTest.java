@@ -47,6 +47,7 @@ class KafkaTest {
     }
 
     @ParameterizedTest
+    @Tag("nightly")
     @CsvSource({"commits-first, billing, orders-all-processed", "repeats, billing, orders-processed-once",
         "reverses, billing, orders-key-order", "acks-1, replication, orders-records-survive"})
     void aMistakeViolatesItsPropertyAndItsFixDoesNot(String bug, String scenario, String property) throws Exception {

@@ -99,7 +99,7 @@ final class CommandRouter {
         if (ports.size() > 1) {
             throw HookError.wrong("a command for an HTTP server",
                     "does not specify a port, and the application listens on "
-                    + ports + "; put the port before the path, as in GET :8080/seats/7");
+                            + ports + "; put the port before the path, as in GET :8080/seats/7");
         } else if (ports.isEmpty()) {
             retry(command, request.port() == 0 ? "an HTTP server" : "a server on port " + request.port());
         } else {

@@ -114,6 +114,7 @@ class SessionsTest {
     }
 
     @Test
+    @Tag("nightly")
     void aDoubleChargeIsMinimizedToOneSessionWithOneStepAndOneFault() throws IOException {
         String explanation = finds("charged-once violated", () -> shop("fresh-key"));
 
