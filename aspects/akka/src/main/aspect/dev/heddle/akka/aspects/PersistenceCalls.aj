@@ -3,7 +3,7 @@ package dev.heddle.akka.aspects;
 import akka.actor.ActorRef;
 import com.typesafe.config.Config;
 import dev.heddle.akka.persistence.DatabaseAdvice;
-import dev.heddle.akka.persistence.SimulatedQueries;
+import dev.heddle.akka.persistence.Queries;
 import dev.heddle.loading.Advises;
 import org.aspectj.lang.reflect.MethodSignature;
 import scala.util.Success;
@@ -47,7 +47,7 @@ public aspect PersistenceCalls {
     @Advises(value = {}, method = {}, implementing = "akka.persistence.query.")
     Object around(Object journal) : execution(public !static * *(..)) && !execution(* Object.*(..)) && this(journal)
             && within(akka.persistence.query.*dsl.ReadJourna*+) {
-        SimulatedQueries queries = DatabaseAdvice.queries(journal);
+        Queries queries = DatabaseAdvice.queries(journal);
         return queries == null
                 ? proceed(journal)
                 : queries.answer(((MethodSignature) thisJoinPoint.getSignature()).getMethod(), thisJoinPoint.getArgs());

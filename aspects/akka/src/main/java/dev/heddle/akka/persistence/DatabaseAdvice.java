@@ -62,7 +62,7 @@ public final class DatabaseAdvice {
     }
 
     /** Returns the simulated queries of a read journal, or null if the read journal is not simulated. */
-    public static SimulatedQueries queries(Object readJournal) {
+    public static Queries queries(Object readJournal) {
         return ActorHost.current() instanceof Host host ? host.database().readJournals().get(readJournal) : null;
     }
 

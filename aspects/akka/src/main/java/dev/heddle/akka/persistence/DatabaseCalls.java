@@ -28,7 +28,7 @@ public final class DatabaseCalls {
     private final ActorHost host;
     private final Port port;
     private final Database database;
-    private final Map<Object, SimulatedQueries> readJournals = new IdentityHashMap<>();
+    private final Map<Object, Queries> readJournals = new IdentityHashMap<>();
     /** The changes that are in flight to the database. */
     private final List<Write> pending = new ArrayList<>();
 
@@ -123,7 +123,7 @@ public final class DatabaseCalls {
     }
 
     /** Returns the simulated queries for each read journal that was handed to the application. */
-    Map<Object, SimulatedQueries> readJournals() {
+    Map<Object, Queries> readJournals() {
         return readJournals;
     }
 

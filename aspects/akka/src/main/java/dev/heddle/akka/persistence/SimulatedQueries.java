@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import scala.Option;
 
 /** The standard Akka Persistence queries, backed by the simulated database. */
-public final class SimulatedQueries {
+final class SimulatedQueries implements Queries {
 
     private static final String CURRENT = "current";
     private static final String REFRESH = "refresh-interval";
@@ -46,7 +46,7 @@ public final class SimulatedQueries {
         this.config = config;
     }
 
-    /** Returns the result of a read journal method, in the Java or Scala API. */
+    @Override
     public Object answer(Method method, Object[] arguments) {
         List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
         String name = method.getName();
