@@ -43,7 +43,7 @@ public record FuzzResult(
     }
 
     static Optional<ScenarioFailure> primary(List<ScenarioFailure> failures) {
-        // Whether a limit is exceeded depends on the machine's speed, so violations take precedence.
+        // Exceeding a limit depends on the machine's speed, so violations take precedence.
         return failures.stream().min(Comparator.comparing(ScenarioFailure::exceedsLimit)
                 .thenComparingInt(failing -> ExitCode.rank(failing.exit())));
     }

@@ -130,9 +130,9 @@ final class NodeWire implements ProcessWire {
     }
 
     /** The connections of one actor system. */
-    final class SystemWire {
+    private final class SystemWire implements SimulatedTransport.Wire {
 
-        final SystemAddress address;
+        private final SystemAddress address;
         /** The messages that arrived while the system was starting. Artery would buffer them on the sending side. */
         private final List<Consumer<RemoteSystem>> early = new ArrayList<>();
         private RemotingSettings settings;
@@ -158,23 +158,23 @@ final class NodeWire implements ProcessWire {
             listening = true;
         }
 
+        @Override
+        public SystemAddress address() {
+            return address;
+        }
+
         private ProcessWire peer(SystemAddress other) {
             return addresses.at(other) == null ? null : peers.apply(addresses.at(other));
         }
 
-        /** Returns the transport of the node that is running at an address, or null. */
-        RemoteSystem at(SystemAddress other) {
+        @Override
+        public RemoteSystem at(SystemAddress other) {
             ProcessWire peer = peer(other);
             return peer == null ? null : peer.systemAt(other);
         }
 
-        /**
-         * Sends a message to another node. It is lost if no process runs there.
-         *
-         * @param message the message to show in traces
-         * @param arrives called with the receiver's transport when it arrives
-         */
-        void send(ActorPath to, Object message, Route route, Consumer<RemoteSystem> arrives) {
+        @Override
+        public void send(ActorPath to, Object message, Route route, Consumer<RemoteSystem> arrives) {
             SystemAddress target = Conversions.shared(to.address());
             Node owner = addresses.at(target);
             ProcessWire receiver = peer(target);
@@ -226,11 +226,8 @@ final class NodeWire implements ProcessWire {
             return port.nowNanos() + (accepted ? settings.handshakeTimeout() : settings.reconnectTimeout()).toNanos();
         }
 
-        /**
-         * Runs code if the message that was just sent to an address times out waiting for an actor system there. Does
-         * nothing in a scenario, where {@link #keep} reports the missing peer instead.
-         */
-        void ifUnreachable(SystemAddress other, Runnable code) {
+        @Override
+        public void ifUnreachable(SystemAddress other, Runnable code) {
             if (!process.hasPeers() && addresses.at(other) == null) {
                 port.arm(new EnvironmentTimer(node, "give-up", giveUpNanos(other), () -> {
                     if (isOpen() && addresses.at(other) == null) {
@@ -262,14 +259,14 @@ final class NodeWire implements ProcessWire {
             }
         }
 
-        /** Runs code when the running handler returns or waits. */
-        void later(Runnable code) {
+        @Override
+        public void later(Runnable code) {
             port.ready(new NamedTask(node.endpoint(), "outbound", true, true),
                     () -> process.run(node.endpoint(), code));
         }
 
-        /** Reports a message that cannot be serialized, or is too large. */
-        void failed(Throwable cause) {
+        @Override
+        public void failed(Throwable cause) {
             transport.system().log().error(cause, "Failed to serialize message");
             port.failed(new Failure(node.index(), node.name(), cause));
         }

@@ -44,6 +44,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import scala.Option;
 import scala.concurrent.Future;
@@ -55,7 +56,7 @@ import scala.concurrent.Future;
  * nodes.
  */
 final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
-    private final NodeWire.SystemWire wire;
+    private final Wire wire;
     private final Address own;
     private final RemotingSettings settings;
     private final ToLongFunction<ActorPath> frameBytes;
@@ -76,6 +77,34 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     private boolean leaving;
     private boolean closed;
 
+    /** The cluster network, as one node sees it. */
+    interface Wire {
+        SystemAddress address();
+
+        /** Returns the transport of the node that is running at an address, or null. */
+        RemoteSystem at(SystemAddress other);
+
+        /**
+         * Sends a message to another node. It is lost if no process runs there.
+         *
+         * @param message the message to show in traces
+         * @param arrives called with the receiver's transport when it arrives
+         */
+        void send(ActorPath to, Object message, Route route, Consumer<RemoteSystem> arrives);
+
+        /**
+         * Runs code if the message that was just sent to an address times out waiting for an actor system there. Does
+         * nothing in a scenario, where the wire reports the missing peer instead.
+         */
+        void ifUnreachable(SystemAddress other, Runnable code);
+
+        /** Runs code when the running handler returns or waits. */
+        void later(Runnable code);
+
+        /** Reports a message that cannot be serialized, or is too large. */
+        void failed(Throwable cause);
+    }
+
     /** The delivery modes for a message. */
     enum Route {
         /** In order with the other messages. A broken connection loses the message. */
@@ -86,10 +115,10 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
         CONTROL
     }
 
-    SimulatedTransport(ExtendedActorSystem system, RemoteActorRefProvider provider, NodeWire.SystemWire wire) {
+    SimulatedTransport(ExtendedActorSystem system, RemoteActorRefProvider provider, Wire wire) {
         super(system, provider);
         this.wire = wire;
-        own = Conversions.address(wire.address);
+        own = Conversions.address(wire.address());
         settings = new RemotingSettings(system.settings().config());
         frameBytes = settings.frameBytes();
         queueSize = settings.queueSize();
@@ -105,7 +134,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
 
     @Override
     public SystemAddress address() {
-        return wire.address;
+        return wire.address();
     }
 
     @Override
@@ -338,10 +367,10 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
 
     @Override
     public Address localAddressForRemote(Address remote) {
-        if (!remote.protocol().equals(wire.address.protocol())) {
+        if (!remote.protocol().equals(wire.address().protocol())) {
             // Akka turns the exception into an empty actor reference, as it does for its own transports.
             throw new IllegalArgumentException("wrong protocol of " + remote + ", expected "
-                    + wire.address.protocol());
+                    + wire.address().protocol());
         }
         return own;
     }
