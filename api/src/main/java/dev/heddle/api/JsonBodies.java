@@ -29,7 +29,7 @@ final class JsonBodies {
             } else if (value instanceof List<?> items && step instanceof Integer i && i >= 0 && i < items.size()) {
                 value = items.get(i);
             } else {
-                throw new AssertionError("the body has nothing at " + Arrays.toString(path) + ": " + body);
+                throw new AssertionError("the body has no value at " + Arrays.toString(path) + ": " + body);
             }
         }
         return value;

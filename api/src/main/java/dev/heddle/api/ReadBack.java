@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReadBack(Object query, Predicate<Object> confirms) {
     public ReadBack {
-        Objects.requireNonNull(query, "the query of a ReadBack is null");
-        Objects.requireNonNull(confirms, "the predicate of a ReadBack is null");
+        Objects.requireNonNull(query, "query must not be null");
+        Objects.requireNonNull(confirms, "predicate must not be null");
     }
 
     /** Returns a query that is confirmed only by a reply of this type. */

@@ -135,7 +135,8 @@ final class DeadlockDetector {
             int before = suspensions(threads);
             Runnable reportIfStuck = () -> {
                 if (threads.equals(stuck.get()) && suspensions(threads) == before) {
-                    report(threads, "pool", Clause.of("all threads of %s wait for work that needs one of them: %s",
+                    report(threads, "pool",
+                            Clause.of("all threads of %s are blocked on tasks queued in the same pool: %s",
                             pool, Clause.join(", ", threads.stream()
                                     .map(thread -> Clause.of("%s%s", name(thread), location(thread))).distinct()
                                     .toList())));

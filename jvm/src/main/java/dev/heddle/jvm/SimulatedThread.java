@@ -233,7 +233,7 @@ public final class SimulatedThread {
         SimulatedJvm jvm = process.jvm;
         if (process.node() == null) {
             if (!jvm.runNextDeferred() && why != State.SLEEPING) {
-                throw refuse("waited while no other code could run", "start this work from an actor");
+                throw refuse("blocked at a point where no other code can run", "start this work from an actor");
             }
             return;
         }

@@ -215,7 +215,7 @@ final class Spinning {
             throw thread.refuse(
                     "has been running in a loop for " + TimeUnit.NANOSECONDS.toSeconds(limitNanos)
                             + " s of simulated time",
-                    "exit the loop, or make it sleep or block on a lock or queue; if it only needs more time, start"
+                    "exit the loop, or make it sleep or block on a lock or queue; if it is just slow, start"
                             + " the JVM with -D" + Watchdog.PROPERTY + "=60s",
                     true);
         } else if (Frames.canBePreempted(thread)) {

@@ -23,7 +23,7 @@ public final class ThreadCalls {
         } else if (SimulatedThread.on(thread) != null) {
             throw new IllegalThreadStateException();
         } else if (carrier.running == null && carrier.initialization == null) {
-            throw Carrier.refusal("started a thread", "start it in a node, which has its own threads");
+            throw Carrier.refusal("started a thread", "start it from code that runs on a node");
         } else if (carrier.running == null) {
             // Each process that uses the class initializes it again, and starts its own thread.
             carrier.dependsOnProcess();

@@ -55,7 +55,7 @@ final class JoinPoints {
     private void add(ClassNode aspect, MethodNode advice) {
         AnnotationNode advises = Stream.ofNullable(advice.visibleAnnotations).flatMap(List::stream)
                 .filter(annotation -> annotation.desc.equals(Advises.class.descriptorString())).findFirst()
-                .orElseThrow(() -> new IllegalStateException("some advice of " + aspect.name + " lacks @Advises"));
+                .orElseThrow(() -> new IllegalStateException("advice in " + aspect.name + " is missing @Advises"));
         values(advises, "implementing").forEach(prefix -> interfaces.add(prefix.replace('.', '/')));
         values(advises, "countersIn").forEach(prefix -> withCounters.add(prefix.replace('.', '/')));
         List<String> marker = values(advises, "ifPresent");

@@ -146,7 +146,7 @@ public final class TargetClassPath implements AutoCloseable {
             found.forEach(jars::add);
         } catch (IOException e) {
             throw new LoadingException(
-                    "classpath: cannot list the jars of '" + directory + File.separator + "*'; correct the directory",
+                    "classpath: cannot list the jars in '" + directory + File.separator + "*'; correct the directory",
                     e);
         }
         jars.sort(null);

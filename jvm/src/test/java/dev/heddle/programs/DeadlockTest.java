@@ -79,7 +79,7 @@ class DeadlockTest {
     @Test
     void allThreadsOfAnExecutorWaitForItsQueue() {
         assertEquals("""
-                deadlock: all threads of the pool of n1/pool-1-thread-1 wait for work that needs one of them: \
+                deadlock: all threads of the pool of n1/pool-1-thread-1 are blocked on tasks queued in the same pool: \
                 n1/pool-1-thread-1 at DeadlockTest.awaitOwnPool
                 n1/pool-1-thread-1 STACK DeadlockTest.awaitOwnPool < \
                 DeadlockTest.lambda$allThreadsOfAnExecutorWaitForItsQueue""", report(() -> {
@@ -91,7 +91,7 @@ class DeadlockTest {
     @Test
     void allThreadsOfADispatcherWaitForItsQueue() {
         assertEquals("""
-                deadlock: all threads of dispatcher wait for work that needs one of them: \
+                deadlock: all threads of dispatcher are blocked on tasks queued in the same pool: \
                 n1 at DeadlockTest.awaitOwnPool
                 n1 STACK DeadlockTest.awaitOwnPool < \
                 DeadlockTest.lambda$allThreadsOfADispatcherWaitForItsQueue""", report(() -> {

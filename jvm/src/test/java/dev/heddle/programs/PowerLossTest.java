@@ -120,9 +120,9 @@ class PowerLossTest {
     @Test
     void theLogNamesEachFileThatHasLostSomething() {
         assertEquals(Set.of("[file=a]", "n1 DISK /data/file lost its creation\n[]",
-                "n1 DISK /data/file lost unforced writes (size 0 instead of 1)\n[file=]"),
+                "n1 DISK /data/file lost unsynced writes (size 0 instead of 1)\n[file=]"),
                 transcripts(POWER_LOSS, () -> Files.writeString(FILE, "a")));
-        assertEquals(Set.of("[file=b]", "n1 DISK /data/file lost unforced writes\n[file=a]"),
+        assertEquals(Set.of("[file=b]", "n1 DISK /data/file lost unsynced writes\n[file=a]"),
                 transcripts(POWER_LOSS, () -> {
                     force(Files.writeString(FILE, "a"));
                     Files.writeString(FILE, "b", WRITE);
@@ -135,10 +135,10 @@ class PowerLossTest {
 
     @Test
     void theLogHasTheNameThatAFileHasAfterTheCrash() {
-        String writes = "unforced writes (size 0 instead of 1)";
+        String writes = "unsynced writes (size 0 instead of 1)";
         assertEquals(Set.of("[file=a]", "n1 DISK /data/file lost " + writes + "\n[file=]",
-                "n1 DISK /data/next lost its renaming to /data/file\n[next=a]",
-                "n1 DISK /data/next lost its renaming to /data/file and " + writes + "\n[next=]"),
+                "n1 DISK /data/next lost its rename to /data/file\n[next=a]",
+                "n1 DISK /data/next lost its rename to /data/file and " + writes + "\n[next=]"),
                 transcripts(POWER_LOSS, () -> {
                     force(Files.createFile(FILE.resolveSibling("next")));
                     Files.move(Files.writeString(FILE.resolveSibling("next"), "a"), FILE);

@@ -62,7 +62,7 @@ class HostileActorsTest {
             has a receive timeout of a nanosecond         0
             sets a million timers                         13  one step created 200000 messages, timers and tasks; the la
             throws without a message                      10  n threw IllegalStateException in HostileActors.exceptions
-            throws without a stack                        10  n threw HostileActors$Bare: bare (without its stack)
+            throws without a stack                        10  n threw HostileActors$Bare: bare (no stack trace)
             throws what cannot be logged                  10  n threw HostileActors$Mute, whose methods throw IllegalSta
             throws two exceptions that cause each other   10  n threw Exception: first in HostileActors.exceptions, caus
             throws an identity                            10  n threw IllegalStateException: lost Object in HostileActor

@@ -26,12 +26,12 @@ class WrongUseTest {
             commands for an unknown node | clients send commands to 'other', which is not a node in the scenario; \
             add it to Scenario.of(…)
             a command that cannot be read back | a command cannot be written to schedules: Callback.run: a lambda \
-            cannot be built from its fields; use a record, a case class or a static class
-            a command without fields of its own | a command cannot be written to schedules: Object cannot be built \
-            from its fields; use a record, a case class or a static class
+            cannot be reconstructed from its fields; use a record, a case class or a static class
+            a command without fields of its own | a command cannot be written to schedules: Object cannot be \
+            reconstructed from its fields; use a record, a case class or a static class
             a command that throws | a command for counter threw java.lang.IllegalStateException: out of numbers
             a command that is null | a command for counter is null; return a message
-            a service without an interface | a fake needs an interface, and java.util.ArrayList is a class; put \
+            a service without an interface | a fake requires an interface, but java.util.ArrayList is a class; put \
             an interface between the actors and the service
             a property that throws | the invariant small threw java.lang.IndexOutOfBoundsException: Index: 1 Size: 1
             two properties of one name | two properties are named 'small'; give each its own name

@@ -19,7 +19,7 @@ class TestcontainersTest {
     private static final String[] REFUSALS = {
         "the image redis:7",
         "called execInContainer",
-        "called getLogs, for which Testcontainers needs a real Docker daemon (at NeedsDocker.logs",
+        "called getLogs, which requires a real Docker daemon (at NeedsDocker.logs",
         "called pauseContainerCmd",
         "with a WaitingConsumer",
         "copied /data.csv",

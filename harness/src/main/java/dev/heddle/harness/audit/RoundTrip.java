@@ -63,7 +63,7 @@ public final class RoundTrip implements AutoCloseable {
             }
         }
         return outcome instanceof Outcome.Violated && !outcome.equals(again)
-                ? Optional.of("the execution ends with " + outcome + ", but the replay with " + again)
+                ? Optional.of("the execution ends with " + outcome + ", but the replay ends with " + again)
                 : Optional.empty();
     }
 

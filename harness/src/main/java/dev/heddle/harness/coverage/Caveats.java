@@ -65,7 +65,7 @@ public record Caveats(Set<Remark> remarks) {
         List<String> lines = new ArrayList<>();
         races().stream().limit(MAX_NAMED).forEach(race -> lines.add("data race that may be intended: " + race));
         if (races().size() > MAX_NAMED) {
-            lines.add("and " + Quantity.of(races().size() - MAX_NAMED, "more such race") + ", which --json lists");
+            lines.add("and " + Quantity.of(races().size() - MAX_NAMED, "more such race") + " (use --json to list all)");
         }
         if (!races().isEmpty()) {
             lines.add("to fail on races in the application's own fields, add failOnRaces=all to "

@@ -124,7 +124,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
             return describe();
         } catch (Throwable e) {
             StableText.passOn(e);
-            return getClass().getSimpleName() + "{its text threw " + e.getClass().getName() + "}";
+            return getClass().getSimpleName() + "{formatting threw " + e.getClass().getName() + "}";
         }
     }
 

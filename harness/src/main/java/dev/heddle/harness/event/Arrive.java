@@ -27,9 +27,9 @@ public record Arrive(Handover handover) implements Event {
     public String words(UnaryOperator<String> shown) {
         if (handover instanceof Fire fire) {
             return "the timer " + shown.apply(fire.timer()) + " of " + fire.owner()
-                    + " expires, and its message waits in the mailbox";
+                    + " expires, and its message is queued in the mailbox";
         }
-        return ((Deliver) handover).message().words(shown) + " arrives, and waits in the mailbox";
+        return ((Deliver) handover).message().words(shown) + " arrives and is queued in the mailbox";
     }
 
     @Override

@@ -8,7 +8,7 @@ public final class InjectedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public InjectedException() {
-        super("injected by Heddle as the handler was entered");
+        super("injected by Heddle before the handler ran");
     }
 
     /** Returns true if the cause chain contains an {@code InjectedException} or a {@link DiskException}. */

@@ -23,7 +23,7 @@ public final class MissingClass {
     public static String explain(String needing, String missing) {
         Matcher typed = TYPED_ACTORS.matcher(missing);
         return needing + " needs the class " + missing + (typed.lookingAt()
-                ? "; add " + typed.group(1) + "-actor-typed to the classpath, with the jars that it needs"
-                : ", which is not on the classpath; add the directory or jar that holds it");
+                ? "; add " + typed.group(1) + "-actor-typed to the classpath, along with its dependencies"
+                : ", which is not on the classpath; add the directory or jar that contains it");
     }
 }

@@ -97,7 +97,7 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
     /** Describes a step that sends messages in an endless loop. */
     public static UncontrolledBehavior endless(String last, int count) {
         String what = "one step created " + count + " messages, timers and tasks; the last one is " + last;
-        return overLimit(what, "make the handler return: it creates them in an endless loop", new Throwable(what));
+        return overLimit(what, "check the handler for an infinite loop", new Throwable(what));
     }
 
     /** Describes an actor that unstashes in an endless loop. */

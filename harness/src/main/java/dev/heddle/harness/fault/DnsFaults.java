@@ -39,11 +39,11 @@ final class DnsFaults {
     private DnsFaults() {}
 
     private static Type type(DnsFailure failure) {
-        String sentence = "for %2$s from the next DNS lookup of %1$s, its lookups " + switch (failure) {
+        String sentence = "for %2$s, starting with its next lookup, %1$s's DNS lookups " + switch (failure) {
             case FAILS -> "fail";
             case SLOW -> "take 5s";
             case TIMEOUT -> "fail after 10s";
-            case STALE -> "return the addresses of a minute ago";
+            case STALE -> "return addresses that are a minute out of date";
         };
         return new Type("dns-" + failure.name().toLowerCase(Locale.ROOT), sentence, Victims.ANY_NODE,
                 (world, node, nanos) -> node.host().breakDns(failure, nanos));

@@ -38,7 +38,7 @@ public final class Faults {
             .atRandom(0.0005, 0.025, 10, world -> true);
 
     private static final FaultKind SLOW_SERVICE = new Type("slow-service",
-            "the next call of %s to a database or service takes %s longer", Victims.CALLERS, (world, node, nanos) -> {
+            "the next database or service call from %s takes %s longer", Victims.CALLERS, (world, node, nanos) -> {
                 node.host().loseContact();
                 world.time().slowNextCall(node, nanos);
             })

@@ -42,7 +42,7 @@ public interface HandoverFault extends ReplayableEvent, Event.External, Event.De
     default String hindrance(World world) {
         Pending pending = Match.EXACT.pending(during(), world);
         return pending != null && !world.model().allows(pending)
-                ? "something else happens first"
+                ? "another event must happen first"
                 : BlockedReason.of(during(), world);
     }
 

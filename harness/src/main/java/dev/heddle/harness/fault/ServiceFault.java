@@ -11,6 +11,7 @@ import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.replay.NodeAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.List;
@@ -75,7 +76,7 @@ record ServiceFault(String node, int call) implements NodeAction {
 
     /** A database whose free connections are all taken by other clients. It rejects only new connections. */
     private static final Type FULL = new Type("too-many-connections",
-            "other clients take all free connections of %s for %s", Victims.CLIENTS_OF_SERVER,
+            "other clients use up all connections available to %s for %s", Victims.CLIENTS_OF_SERVER,
             (world, node, nanos) -> node.fullUntilNanos(Math.max(node.fullUntilNanos(), world.nowNanos() + nanos)));
 
     private static final Move FILL = new Move.WhileBusy(FULL.word(), 0.0005, 0.025) {
@@ -121,8 +122,8 @@ record ServiceFault(String node, int call) implements NodeAction {
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return "of the next requests and replies between " + node + " and a database or service, number " + call
-                + " is lost";
+        return (call == 1 ? "" : "after " + Quantity.of(call - 1, "more message") + ", ")
+                + "the next message between " + node + " and a database or service is lost";
     }
 
     @Override

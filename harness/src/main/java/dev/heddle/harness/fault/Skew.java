@@ -50,7 +50,7 @@ record Skew(String node, long aheadMillis) implements NodeAction {
 
     @Override
     public String words(UnaryOperator<String> shown) {
-        return "the clock of " + node + " is now " + (aheadMillis == 0
+        return "the clock on " + node + " is now " + (aheadMillis == 0
                 ? "correct" : Math.abs(aheadMillis) + " ms " + (aheadMillis > 0 ? "ahead" : "behind"));
     }
 

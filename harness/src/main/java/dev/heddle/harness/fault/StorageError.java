@@ -53,9 +53,9 @@ record StorageError(String node, DiskError error) implements NodeAction {
     @Override
     public String words(UnaryOperator<String> shown) {
         return switch (error) {
-            case READ -> "the next read from the disk of " + node + " will fail";
-            case WRITE -> "the next write or sync of the disk of " + node + " will fail";
-            case FULL -> "the disk of " + node + " is full until its next crash";
+            case READ -> "the next disk read on " + node + " will fail";
+            case WRITE -> "the next disk write or sync on " + node + " will fail";
+            case FULL -> "the disk on " + node + " is full until its next crash";
             case TORN -> "the next crash of " + node
                     + " will keep some unsynced records, the last one half-written";
         };

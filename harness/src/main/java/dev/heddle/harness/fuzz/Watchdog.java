@@ -56,12 +56,12 @@ public final class Watchdog {
          *     opened
          */
         static Progress ofSteps(LongSupplier steps) {
-            Limit handler = Limit.ofStep("a handler has been running", "make the handler return: it loops, or waits"
-                    + " for something that cannot happen while it runs; if it only needs more time, start the JVM"
+            Limit handler = Limit.ofStep("a handler has been running", "check the handler for an infinite loop or a"
+                    + " call that blocks forever; if it is just slow, start the JVM"
                     + " with -D" + PROPERTY + "=60s");
             Limit opening = new Limit(MANY_STEPS * Math.max(handler.nanos(), DEFAULT_LIMIT_NANOS),
-                    "the target has been starting", "make the scenario method and its constructors return: they"
-                            + " loop, or wait for something that never happens");
+                    "the target has been starting", "check the scenario method and its constructors for an infinite"
+                            + " loop or a call that blocks forever");
             return new Progress(steps, step -> step == OPENING ? opening : handler, false);
         }
     }
@@ -162,7 +162,7 @@ public final class Watchdog {
      */
     private UncontrolledBehavior blockedOnRealLock() {
         return new UncontrolledBehavior(
-                "a thread needs a JDK lock that a waiting thread holds, and that Heddle does not simulate",
+                "a thread is blocked on an unsimulated JDK lock held by a waiting thread",
                 "guard the shared object, such as a PrintWriter or a Vector, with a separate lock",
                 new UncontrolledBehavior.HangingThread(thread));
     }

@@ -9,28 +9,28 @@ import java.util.stream.Stream;
  * such as {@code split-write n1 -> n2 7 bytes}.
  */
 public enum Impairment {
-    SPLIT_WRITE(Unit.BYTES, "the next write from %s to %s arrives in two pieces, of which the first has %s"),
-    JOIN_WRITES(Unit.NONE, "the next write from %s to %s waits for later ones, and arrives together with them"),
-    CHUNK_RESPONSE(Unit.NONE, "the response to the next request from %s to %s comes in chunks"),
+    SPLIT_WRITE(Unit.BYTES, "the next write from %s to %s is split in two after %s"),
+    JOIN_WRITES(Unit.NONE, "the next write from %s to %s is coalesced with later writes"),
+    CHUNK_RESPONSE(Unit.NONE, "the response to the next request from %s to %s arrives in chunks"),
     LOSE_DATAGRAM(Unit.NONE, "the next datagram from %s to %s is lost"),
 
     TRICKLE(Unit.MILLIS, "the next write from %s to %s arrives in small pieces over %s"),
     TRICKLE_REPLY(Unit.MILLIS, "the next reply from %s to %s arrives in small pieces over %s"),
     CUT_OFF(Unit.BYTES, "the next write from %s to %s is cut off by a reset after %s"),
-    CUT_OFF_REPLY(Unit.BYTES, "the next reply from %s to %s is cut off by a close after %s"),
-    CLOSE_ON_REUSE(Unit.NONE, "when %s next reuses a kept-alive connection, %s has just closed it"),
+    CUT_OFF_REPLY(Unit.BYTES, "the next reply from %s to %s is cut off when the connection closes after %s"),
+    CLOSE_ON_REUSE(Unit.NONE, "just as %s next reuses a keep-alive connection, %s closes it"),
     DISCONNECT(Unit.NONE, "all connections from %s to %s are reset"),
 
     HANG(Unit.MILLIS, "requests from %s to %s are accepted but never read, for %s"),
-    STALL_REPLY(Unit.BYTES, "the next reply from %s to %s stops permanently after %s"),
+    STALL_REPLY(Unit.BYTES, "the next reply from %s to %s stalls indefinitely after %s"),
 
-    LOSE_CONNECT(Unit.NONE, "the next attempt of %s to connect to %s is never answered"),
+    LOSE_CONNECT(Unit.NONE, "the next connection attempt from %s to %s gets no response"),
     LOSE_CLOSE(Unit.NONE, "the next close or reset from %s to %s is lost, so the connection stays half open"),
-    BLACK_HOLE(Unit.NONE, "the connection of the next write from %s to %s loses all packets permanently"),
+    BLACK_HOLE(Unit.NONE, "the connection carrying the next write from %s to %s starts dropping all packets"),
     FORGET_IDLE(Unit.NONE, "a middlebox forgets the idle connections from %s to %s, and drops their packets"),
 
-    ERROR_BEFORE(Unit.STATUS, "the next request from %s to %s has no effect, and gets the status %s"),
-    ERROR_AFTER(Unit.STATUS, "the next request from %s to %s takes effect, but gets the status %s");
+    ERROR_BEFORE(Unit.STATUS, "the next request from %s to %s has no effect and fails with status %s"),
+    ERROR_AFTER(Unit.STATUS, "the next request from %s to %s takes effect but fails with status %s");
 
     /** The meaning of an impairment's numeric argument. */
     public enum Unit {

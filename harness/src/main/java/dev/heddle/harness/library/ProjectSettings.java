@@ -56,7 +56,7 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
         String races = values.getProperty("failOnRaces", "harmful").strip();
         require(races.matches("none|harmful|all"), "failOnRaces is '" + races + "'; use none, harmful or all");
         var postgres = new LocalDatabase(values.getProperty("postgres", "").strip(), words(values, "postgresScripts"));
-        require(postgres.scripts.isEmpty() || !postgres.url.isEmpty(), "postgresScripts needs the key postgres");
+        require(postgres.scripts.isEmpty() || !postgres.url.isEmpty(), "postgresScripts requires postgres to be set");
         return new ProjectSettings(packages, FailingRaces.valueOf(races.toUpperCase(Locale.ROOT)),
                 Set.copyOf(words(values, "acceptRaces")), postgres,
                 words(values, "network"));

@@ -19,10 +19,10 @@ public final class DeliveryPolicies {
     public static final List<Kind> ALL = List.of(
             new Kind("random", "any message that can be delivered and any timer, all equally likely",
                     rng -> (world, count) -> rng.nextInt(count)),
-            new Kind("pct", "channels by priority; at random points the current one is demoted to last", Pct::new),
+            new Kind("pct", "picks channels by priority, demoting the current one at random points", Pct::new),
             new Kind("pos", "a random priority for each message, redrawn if it races with a delivered one",
                     Pos::new),
-            new Kind("surw", "channels by their number of messages: all interleavings equally likely",
+            new Kind("surw", "weights channels by message count to sample interleavings uniformly",
                     Surw::new));
 
     private DeliveryPolicies() {}

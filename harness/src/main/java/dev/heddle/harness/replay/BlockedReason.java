@@ -71,7 +71,7 @@ public final class BlockedReason {
         Message waiting = waiting(channel, envelope);
         if (waiting == null) {
             return isInMailbox(envelope, world)
-                    ? "it is not the next message in the mailbox of " + envelope.to()
+                    ? "it is not next in the mailbox of " + envelope.to()
                     : gone(channel, envelope);
         } else if (!channel.deliverable()) {
             return "the link from " + envelope.from() + " to " + envelope.to() + " is cut";

@@ -8,7 +8,7 @@ public enum ExecutionEnd {
     DELIVERY_LIMIT("reached the delivery limit"),
     RECOVERY_PHASE("completed a recovery phase"),
     IDLE("had nothing left to do"),
-    STUCK("ended while a handler waited without a timeout"),
+    STUCK("ended with a handler blocked indefinitely"),
     NOT_STARTED("had a server that never accepted clients"),
     NOT_READY("never became ready"),
     FIND("ended with a violation or an error");

@@ -86,7 +86,7 @@ public final class ScheduleFormat {
         }
         if (i == lines.size()) {
             throw new ScheduleException(
-                    file, i, "the file ends within its headers; a blank line and the events must follow");
+                    file, i, "unexpected end of file in the headers; expected a blank line followed by events");
         }
         Header header = headers.finish(i + 1);
         List<Event> events = events(lines, i + 1, file, vocabulary, header.timing().simulated());
@@ -125,11 +125,11 @@ public final class ScheduleFormat {
 
     private static void checkTime(Event event, Event before, boolean timed) {
         if (timed && event.atNanos() == Event.UNTIMED) {
-            throw new IllegalArgumentException("an event in simulated time needs a time, such as 'at 14.2s "
+            throw new IllegalArgumentException("an event in simulated time needs a timestamp, such as 'at 14.2s "
                     + event.line() + "'");
         }
         if (!timed && event.atNanos() != Event.UNTIMED) {
-            throw new IllegalArgumentException("an event with a time requires the header 'timing: simulated'");
+            throw new IllegalArgumentException("an event with a timestamp requires the header 'timing: simulated'");
         }
         if (before != null && event.atNanos() < before.atNanos()) {
             throw new IllegalArgumentException("this event is earlier than the one above, at "
@@ -169,7 +169,7 @@ public final class ScheduleFormat {
             String content = text.substring(start, stop);
             if (content.indexOf('\0') >= 0) {
                 throw new ScheduleException(
-                        file, line, "a NUL byte: schedules are text; write \\u0000 in a message's text");
+                        file, line, "unexpected NUL byte; escape it as \\u0000");
             }
             lines.add(content);
             start = end + 1;

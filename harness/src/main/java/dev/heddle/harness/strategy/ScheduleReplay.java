@@ -109,7 +109,7 @@ public final class ScheduleReplay implements Strategy {
         action = forbidden ? null : action;
         if (action == null && strict) {
             String hindrance =
-                    late ? "the time has passed"
+                    late ? "its timestamp is in the past"
                             : early ? "the system is not ready yet"
                                     : forbidden ? "the scenario has serverFaults(0)" : BlockedReason.of(event, world);
             divergence = new Divergence(next, event.line(), hindrance, world.simulated() ? List.of() : pending(world));

@@ -128,7 +128,7 @@ public final class Census {
             }
             int backlog = entry.item.backlog();
             if (backlog > 0) {
-                Clause waiting = Clause.of("%s that wait for %s", "messages", entry.label.clause());
+                Clause waiting = Clause.of("%s waiting for %s", "messages", entry.label.clause());
                 leftovers.add(new Leftover(entry.node.name(), waiting, backlog, mayEnd(entry) ? 0 : backlog));
             }
         }

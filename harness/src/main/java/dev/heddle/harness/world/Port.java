@@ -251,8 +251,8 @@ public final class Port {
     public boolean excusesOutage(Throwable thrown) {
         boolean excused = failures.isOutage(thrown);
         if (excused) {
-            remark(new Remark(Remark.Topic.SOUGHT, "an uncaught exception for a lost database connection was blamed on"
-                    + " a fault (check the recovery with an eventually property)"));
+            remark(new Remark(Remark.Topic.SOUGHT, "an uncaught exception from a lost database connection (attributed"
+                    + " to an injected fault; verify recovery with an eventually property)"));
         }
         return excused;
     }

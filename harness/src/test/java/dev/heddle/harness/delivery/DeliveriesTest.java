@@ -75,7 +75,7 @@ class DeliveriesTest {
         assertTrue(bench.world.isPending(second));
         assertEquals(List.of(first), bench.world.ready());
         assertFalse(bench.follow("deliver n2 -> n1 second #1"));
-        assertEquals("it is not the next message in the mailbox of n1", hindrance("deliver n2 -> n1 second #1"));
+        assertEquals("it is not next in the mailbox of n1", hindrance("deliver n2 -> n1 second #1"));
 
         assertTrue(bench.follow("deliver n1 -> n1 first #1"));
         assertTrue(bench.follow("deliver n2 -> n1 second #1"));

@@ -13,7 +13,7 @@ class HookErrorTest {
     @Test
     void aMissingClassIsNamedWithTheFix() {
         assertEquals("com.example.ShopScenario.define needs the class com.example.Shop, which is not on the classpath;"
-                + " add the directory or jar that holds it", message(new NoClassDefFoundError("com/example/Shop")));
+                + " add the directory or jar that contains it", message(new NoClassDefFoundError("com/example/Shop")));
     }
 
     @Test

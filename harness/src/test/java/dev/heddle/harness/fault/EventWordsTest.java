@@ -37,11 +37,11 @@ class EventWordsTest {
         "heal n1 -> n2; the link n1 -> n2 is healed",
         "heal all; all cut links are healed",
         "reset n1 -> n2; the connection from n1 to n2 is reset",
-        "skew n1 -20ms; the clock of n1 is now 20 ms behind",
-        "skew n1 +500ms; the clock of n1 is now 500 ms ahead",
-        "skew n1 +0ms; the clock of n1 is now correct",
-        "storage-error n1 read; the next read from the disk of n1 will fail",
-        "storage-error n1 write; the next write or sync of the disk of n1 will fail",
+        "skew n1 -20ms; the clock on n1 is now 20 ms behind",
+        "skew n1 +500ms; the clock on n1 is now 500 ms ahead",
+        "skew n1 +0ms; the clock on n1 is now correct",
+        "storage-error n1 read; the next disk read on n1 will fail",
+        "storage-error n1 write; the next disk write or sync on n1 will fail",
         "storage-error n1 torn;"
                 + " 'the next crash of n1 will keep some unsynced records, the last one half-written'",
         "settle 10s; 'faults stop, and the system has 10s to recover'"

@@ -62,7 +62,7 @@ enum BuiltInInvariant implements Invariant {
         return message == null ? null : new Violation(id, message.nodes(), message.kind(),
                 message.from() + " sent " + Excerpt.contrasted(message.sent(), message.received()) + " to "
                         + message.to() + ", which received " + Excerpt.contrasted(message.received(), message.sent())
-                        + ": the message changed on its way because it shares mutable state")
+                        + ": the message changed in transit because it shares mutable state")
                 .showing(message.sent(), message.received());
     }
 

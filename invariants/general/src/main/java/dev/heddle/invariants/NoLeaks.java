@@ -20,7 +20,7 @@ record NoLeaks(int allowed) implements RecoveryPhaseMonitor {
         return cluster.leftovers().stream().filter(left -> left.count() > allowed).findFirst()
                 .map(left -> new Violation(ID, List.of(left.node()),
                         String.join("@", left.what().values()).replace(' ', '-'),
-                        left.count() + " " + left.what() + " are left; the limit is " + allowed))
+                        left.count() + " " + left.what() + " remain; the limit is " + allowed))
                 .orElse(null);
     }
 }

@@ -88,17 +88,18 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
             int waiting = answered.nextClearBit(0);
             if (probed && !probeAnswered) {
                 return Violation.of(ID, List.of(), Clause.of(
-                        "after faults have stopped, no node replies as promised to %s%s", lastProbe.text(),
-                        refusal == null ? "" : Clause.of("; the last reply is %s", Text.line(refusal))));
+                        "after faults stopped, no node sent the expected reply to %s%s", lastProbe.text(),
+                        refusal == null ? "" : Clause.of("; the last reply was %s", Text.line(refusal))));
             } else if (probed && !despiteProbe || !cluster.faultFree() || waiting >= operations.size()) {
                 return null;
             }
             ClientEvent asked = operations.get(waiting);
             String node = cluster.name(asked.node());
             boolean session = asked.begins(ClientEvent.Role.SESSION);
-            Clause waits = session ? Clause.of("a session of %s did not end", node) : Clause.of(
-                    "%s sent %s to %s and was not answered as promised", asked.client(), Text.line(asked.text()), node);
-            return Violation.of(ID, List.of(node), waits.words() + ", although no fault happened")
+            Clause waits = session ? Clause.of("a session of %s did not finish", node) : Clause.of(
+                    "%s sent %s to %s and did not get the expected reply", asked.client(), Text.line(asked.text()),
+                            node);
+            return Violation.of(ID, List.of(node), waits.words() + ", although no fault was injected")
                     .with(new Evidence(waits.values(), List.of(), session ? -1 : asked.operation()));
         }
 

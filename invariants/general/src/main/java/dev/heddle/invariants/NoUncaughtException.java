@@ -45,7 +45,7 @@ final class NoUncaughtException {
                 .map(missing -> MissingClass.explain(failure.actor(), missing))
                 .orElseGet(() -> Text.line(failure.actor() + " " + action(thrown) + wrapped)
                         + (frame == null ? "" : " in " + frame)
-                        + (isWithoutStack(origin) ? " (without its stack)" : "")
+                        + (isWithoutStack(origin) ? " (no stack trace)" : "")
                         + CauseChain.causes(reason, cause -> Text.line(StableText.of(cause))));
         return new Violation(ID, List.of(node), className(origin) + place(origin, frame), detail)
                 .showing(failure.actor(), StableText.of(thrown), StableText.of(reason), Objects.toString(frame, ""));

@@ -49,7 +49,7 @@ class NoProgressTest {
         told(0, "c1", "ok");
         told(1, "c2", "wait");
         assertUnmet(List.of("n2"),
-                "c2 sent put 1 to n2 and was not answered as promised, although no fault happened");
+                "c2 sent put 1 to n2 and did not get the expected reply, although no fault was injected");
         assertEquals(1, monitor.atEnd(cluster, true).evidence().operation());
         told(1, "c2", "ok");
         settled();
@@ -77,7 +77,7 @@ class NoProgressTest {
         asked(2, "c0");
         told(1, "c0", "no leader");
         told(0, "c1", "ok");
-        assertUnmet(List.of(), "after faults have stopped, no node replies as promised to put 2");
+        assertUnmet(List.of(), "after faults stopped, no node sent the expected reply to put 2");
         told(2, "c0", "ok");
         settled();
     }
@@ -91,7 +91,7 @@ class NoProgressTest {
         monitor.nextRound(cluster);
         asked(2, "c0");
         told(1, "c0", "ok");
-        assertUnmet(List.of(), "after faults have stopped, no node replies as promised to put 2");
+        assertUnmet(List.of(), "after faults stopped, no node sent the expected reply to put 2");
         told(2, "c0", "ok");
         settled();
     }

@@ -111,8 +111,8 @@ class NoUncaughtExceptionTest {
 
     @Test
     void aMissingClassIsNamedWithTheFix() {
-        assertEquals("n2/worker needs the class app.Order, which is not on the classpath; add the directory or jar that"
-                + " holds it", thrown(at(new NoClassDefFoundError("app/Order"), "app.Server.on")).detail());
+        assertEquals("n2/worker needs the class app.Order, which is not on the classpath; add the directory or jar"
+                + " that contains it", thrown(at(new NoClassDefFoundError("app/Order"), "app.Server.on")).detail());
     }
 
     /**
@@ -138,7 +138,7 @@ class NoUncaughtExceptionTest {
         Violation bare = thrown(at(new NullPointerException()));
         Violation whole = thrown(at(new NullPointerException(), "app.Server.on"));
         Violation other = thrown(at(new ArithmeticException(), "app.Server.on"));
-        assertEquals("n2/worker threw java.lang.NullPointerException (without its stack)", bare.detail());
+        assertEquals("n2/worker threw java.lang.NullPointerException (no stack trace)", bare.detail());
         assertTrue(bare.sameSignature(whole) && whole.sameSignature(bare) && bare.sameSignature(bare));
         assertTrue(bare.sameSignature(thrown(at(new NullPointerException(), "akka.actor.ActorCell.invoke"))));
         assertFalse(bare.sameSignature(other) || other.sameSignature(bare));

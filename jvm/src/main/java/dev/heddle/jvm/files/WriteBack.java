@@ -38,7 +38,7 @@ final class WriteBack {
             if (from == null) {
                 losses.put(path(to), "its creation");
             } else {
-                losses.put(path(from), to == null ? "its deletion" : "its renaming to " + path(to));
+                losses.put(path(from), to == null ? "its deletion" : "its rename to " + path(to));
             }
         }
 
@@ -127,7 +127,7 @@ final class WriteBack {
         long before = file.size();
         if (file.content().losePower(new Rng(Mix64.mix(seed, file.number))) && file.links > 0) {
             String size = file.size() == before ? "" : " (size " + file.size() + " instead of " + before + ")";
-            losses.merge(SimulatedFileSystem.shown(file.path()), "unforced writes" + size,
+            losses.merge(SimulatedFileSystem.shown(file.path()), "unsynced writes" + size,
                     (name, data) -> name + " and " + data);
         }
     }

@@ -316,7 +316,7 @@ public final class Connection implements Impairments.Flow {
         }
         long idleSeconds = TimeUnit.NANOSECONDS.toSeconds(port.nowNanos() - usedNanos);
         return Clause.of("closes its connection with %s%s%s", peerNode.name(),
-                kind == Segment.Kind.RESET ? Clause.of(" by a reset") : "",
+                kind == Segment.Kind.RESET ? Clause.of(" with a reset") : "",
                 idleSeconds > 0 ? Clause.of(", after %s without traffic", idleSeconds + "s") : "");
     }
 
@@ -457,8 +457,7 @@ public final class Connection implements Impairments.Flow {
     void receive(byte[] data) {
         usedNanos = port.nowNanos();
         if (closed) {
-            port.log().notes().add(Note.Kind.EVENT, Clause.of("discards bytes for a connection that it has closed"),
-                    "");
+            port.log().notes().add(Note.Kind.EVENT, Clause.of("discards data sent to a closed connection"), "");
             abort();
         } else if (!reset && data.length > 0) {
             if (tap != null) {

@@ -79,7 +79,7 @@ final class UdpNetwork {
     }
 
     private void remarkOn(Remark.Topic topic, InetSocketAddress to) {
-        port.remark(new Remark(topic, "datagrams sent to port " + to.getPort() + ", which no node receives"));
+        port.remark(new Remark(topic, "datagrams sent to port " + to.getPort() + ", where no node is listening"));
     }
 
     static boolean isLocal(InetSocketAddress address) {

@@ -76,7 +76,7 @@ final class ProtocolWords {
         } else if (request instanceof OffsetCommitRequestData commit) {
             return commit("asks to commit %s", commit);
         } else if (request instanceof TxnOffsetCommitRequestData commit) {
-            return clause("adds to its transaction %s", commit
+            return clause("adds %s to its transaction", commit
                     .topics().stream().flatMap(topic -> topic.partitions().stream()
                             .flatMap(one -> offset(new TopicPartition(topic.name(), one.partitionIndex()),
                                     one.committedOffset())))
@@ -109,7 +109,7 @@ final class ProtocolWords {
 
     Clause acknowledgement(List<KafkaRecord> records) {
         return records.isEmpty() ? Clause.NONE
-                : Clause.of("gets the acknowledgement of %s for %s", broker, list(records));
+                : Clause.of("gets an acknowledgement from %s for %s", broker, list(records));
     }
 
     Clause response(ApiMessage request, AbstractResponse response) {
@@ -154,12 +154,12 @@ final class ProtocolWords {
 
     private Clause refusal(ApiKeys request, Errors error) {
         return switch (request) {
-            case PRODUCE -> Clause.of("learns that %s refuses its records: %s", broker, error);
+            case PRODUCE -> Clause.of("learns that %s rejected its records: %s", broker, error);
             case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> Clause.of("learns that its commit has failed: %s", error);
-            case END_TXN -> Clause.of("learns that its transaction cannot end: %s", error);
+            case END_TXN -> Clause.of("learns that its transaction cannot be completed: %s", error);
             case HEARTBEAT, CONSUMER_GROUP_HEARTBEAT -> error == Errors.REBALANCE_IN_PROGRESS
-                    ? Clause.of("learns that its group rebalances")
-                    : error == Errors.UNKNOWN_MEMBER_ID ? Clause.of("learns that its group has removed it")
+                    ? Clause.of("learns that its group is rebalancing")
+                    : error == Errors.UNKNOWN_MEMBER_ID ? Clause.of("learns that it was removed from its group")
                             : Clause.NONE;
             default -> Clause.NONE;
         };

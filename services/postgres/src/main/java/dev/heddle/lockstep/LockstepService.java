@@ -141,7 +141,7 @@ public final class LockstepService {
         private void giveUp(RunawayException runaway) {
             kill();
             refuse(work() + ", and " + runaway.getMessage(), "make the request finish on its own, because no simulated"
-                    + " time passes while a server is busy; if it only needs more time, set -D" + Watchdog.PROPERTY
+                    + " time passes while a server is busy; if it is just slow, set -D" + Watchdog.PROPERTY
                     + "=60s");
         }
 

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /** Heddle's own session with a server. It is read-only by default, and does not wait for locks. */
 final class AdminSession {
     /** The error for a query that would have to wait. The session cannot be used afterwards. */
-    static final ServerError BLOCKED = new ServerError("55P03", "a transaction has locked a table against readers");
+    static final ServerError BLOCKED = new ServerError("55P03", "a transaction holds a table lock that blocks reads");
 
     private static final String PROTOCOL_3 = "\0\3\0\0";
     /** The settings that make results independent of the user's settings. A snapshot cannot write temporary files. */

@@ -141,7 +141,7 @@ final class SqlNotes {
         } else if (summary.equals("commit") && tag.equals("ROLLBACK")) {
             return Clause.of(", which rolls back the failed transaction");
         }
-        return NO_ROW.matcher(tag).matches() ? Clause.of(", which changes no row") : Clause.NONE;
+        return NO_ROW.matcher(tag).matches() ? Clause.of(", which affects no rows") : Clause.NONE;
     }
 
     private void failed(Optional<SqlStatement> failing, WireMessage.ServerError error) {
@@ -187,7 +187,7 @@ final class SqlNotes {
                 .orElse(requests.open.element());
         if (statement != waiting) {
             waiting = statement;
-            note(Note.Kind.EVENT, Clause.of("blocks %s behind a lock of %s", forClient(statement),
+            note(Note.Kind.EVENT, Clause.of("blocks %s on a lock held by %s", forClient(statement),
                     Clause.join(" and ", holders)), statement);
         }
     }

@@ -89,7 +89,8 @@ public final class Sessions {
     public void require(SimulatedProcess client) {
         String name = client.node().name();
         port.remark(new Remark(Remark.Topic.REQUIRED, name, "no session of the client " + name + " reached a server and"
-                + " ran to completion; check where it waits or connects, or run more executions"));
+                + " ran to completion; check where it blocks and which address it connects to, or run more"
+                + " executions"));
         if (FutureCalls.mayHaveLost(client)) {
             port.remark(new Remark(Remark.Topic.SOUGHT, "an assertion in the client " + name + " that failed in a"
                     + " future: Heddle cannot tell whether the client read that future or another one"));
@@ -137,10 +138,12 @@ public final class Sessions {
                 Clause.of("ends with %s", failure.type()), "", new Note.Site(failure.location(), "")));
         if (CauseChain.anyMatch(thrown, ConnectException.class::isInstance) && application.mayOpenMorePorts()
                 && application.open().containsAll(everOpen)) {
-            port.remark(new Remark(Remark.Topic.SOUGHT, "the rest of the sessions that began before a port was open"));
+            port.remark(new Remark(Remark.Topic.SOUGHT,
+                    "the remaining steps of sessions that started before any port was open"));
             return null;
         } else if (!port.faultFree() && !CauseChain.anyMatch(thrown, Error.class::isInstance)) {
-            port.remark(new Remark(Remark.Topic.SOUGHT, "the rest of the sessions that threw after a fault"));
+            port.remark(new Remark(Remark.Topic.SOUGHT,
+                    "the remaining steps of sessions that threw an exception after a fault"));
             return null;
         }
         return new Violation(SessionEnd.INVARIANT, List.of(session.machine.name()),

@@ -17,7 +17,7 @@ public record DowningDecision(String decision, List<String> removed, List<String
     }
 
     Clause clause() {
-        return Clause.of("lets its split-brain resolver down %s (%s)",
+        return Clause.of("runs its split-brain resolver, which downs %s (%s)",
                 removed.isEmpty() ? Clause.of("no node") : String.join(", ", removed), decision);
     }
 }

@@ -57,7 +57,7 @@ public record OneAtATime(String id, UniqueActor.Kind kind) implements Invariant 
             UniqueActor shared = together ? shared(first.runs(), second.runs()) : null;
             if (shared != null) {
                 List<String> nodes = List.of(cluster.name(other), cluster.name(acted));
-                return new Violation(id, nodes, "", String.join(" and ", nodes) + " both run the " + shared)
+                return new Violation(id, nodes, "", String.join(" and ", nodes) + " are both running the " + shared)
                         .showing(shared.toString());
             }
         }

@@ -34,7 +34,7 @@ public final class Reunited {
             return Violation.of("reunited", List.of(node), node + " is not running")
                     .showing(ClusterView.MEMBERS, "notRunning");
         }
-        String detail = node + " reaches " + view.reachableMembers() + " of " + members + " members";
+        String detail = node + " can reach only " + view.reachableMembers() + " of " + members + " members";
         return Violation.of("reunited", List.of(node), detail).showing(ClusterView.MEMBERS);
     }
 }

@@ -54,7 +54,7 @@ final class ObjectShape {
         if (inner || type.isHidden() || type.isAnonymousClass() || Modifier.isAbstract(type.getModifiers())
                 || type.getModule().isNamed() || !fields.stream().allMatch(ObjectShape::canRead)) {
             throw new IllegalArgumentException((type.isHidden() ? "a lambda" : type.getName().replaceFirst(".*\\.", ""))
-                    + " cannot be built from its fields; use a record, a case class or a static class");
+                    + " cannot be reconstructed from its fields; use a record, a case class or a static class");
         }
     }
 

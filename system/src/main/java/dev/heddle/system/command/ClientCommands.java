@@ -182,7 +182,8 @@ public final class ClientCommands {
     }
 
     private static HookError misfit(String reply) {
-        return HookError.wrong("the scenario", "reads the reply " + reply + ", which cannot be copied to its own"
-                + " class of that name; use replies that are the same in all versions, such as strings or HTTP");
+        return HookError.wrong("the scenario", "reads the reply " + reply + ", which cannot be converted to the"
+                + " scenario's version of that class; use replies that are the same in all versions, such as strings"
+                + " or HTTP");
     }
 }

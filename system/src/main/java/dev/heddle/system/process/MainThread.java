@@ -133,8 +133,8 @@ final class MainThread {
     private boolean excusesLostContact(Throwable thrown) {
         boolean excused = thrown instanceof Exception && node.host().hasLostContact() && host.health.hasYetToListen();
         if (excused) {
-            port.remark(new Remark(Remark.Topic.SOUGHT, "a startup failure was blamed on a network fault (check the"
-                    + " recovery with Property.staysAvailable)"));
+            port.remark(new Remark(Remark.Topic.SOUGHT, "a startup failure that was attributed to a network fault"
+                    + " (verify recovery with Property.staysAvailable)"));
         }
         return excused;
     }
@@ -196,7 +196,7 @@ final class MainThread {
             return;
         } else if (!orderly && crashesOnce()) {
             port.remark(new Remark(Remark.Topic.SOUGHT,
-                    "why " + node.name() + " " + exit.getMessage() + ", which counted as a crash"));
+                    "why " + node.name() + " " + exit.getMessage() + " (treated as a crash)"));
             return;
         } else if (!host.health.hasServed()) {
             rejectIfRefused(exit.getMessage(), null);

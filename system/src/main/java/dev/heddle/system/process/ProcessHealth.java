@@ -148,7 +148,8 @@ final class ProcessHealth {
     private Optional<String> lostException() {
         return FutureCalls.lostIn(host.process()).filter(thrown -> !isObserved())
                 .map(thrown -> "it threw " + StableText.of((Object) thrown) + " in a future that was never read, and"
-                        + " there is no sign that it works; handle that exception, or add a client or a property");
+                        + " nothing confirms that it started correctly; handle that exception, or add a client or a"
+                        + " property");
     }
 
     private boolean isObserved() {
@@ -168,18 +169,19 @@ final class ProcessHealth {
 
     private Optional<String> problemOfRunning() {
         if (turnedAwayCommand && hasNoWayIn()) {
-            return Optional.of("it has no port or actor to receive commands; check where its main method waits");
+            return Optional.of("it has no port or actor to receive commands; check where its main method is blocked");
         } else if (host.plugin.wasMember()) {
             return Optional.empty();
         } else if (isLateToJoin() && hadTimeToJoin()) {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
                     + "; check its seed nodes and the name of its actor system");
         } else if (trouble == null && waitsForEver()) {
-            return Optional.of("its main method waits forever, and there is no sign that it works; check where it"
-                    + " waits, or add a client or a property");
+            return Optional.of("its main method blocks forever, and nothing confirms that it started correctly; check"
+                    + " where it blocks, or add a client or a property");
         }
         return trouble == null || trouble.afterFault || isObserved() ? Optional.empty()
-                : Optional.of("it " + trouble.words + " without a fault, and there is no sign that it works; fix that"
+                : Optional.of("it " + trouble.words
+                        + " before any fault was injected, and nothing confirms that it started correctly; fix that"
                         + " error, or add a client or a property");
     }
 

@@ -48,9 +48,9 @@ final class StartRemarks {
 
     void reportTo(Port port) {
         lives.forEach((name, ofNode) -> remark(name, ofNode).ifPresent(port::remark));
-        unobserved.forEach(node -> port.remark(new Remark(Remark.Topic.SOUGHT, "the work of " + node
-                + ", which ended without an error but may have given up early: no client or property checked"
-                + " its result (add a property for it)")));
+        unobserved.forEach(node -> port.remark(new Remark(Remark.Topic.SOUGHT, "whether " + node
+                + " completed its work (it exited without an error, but no client or property checked the result; add"
+                + " a property that does)")));
     }
 
     /** Returns empty if no process has come up, and none has a problem or was held back. */

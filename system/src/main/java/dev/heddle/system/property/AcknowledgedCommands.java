@@ -106,7 +106,7 @@ record AcknowledgedCommands(Definition scenario,
         }
 
         private Violation violation(Unconfirmed lost) {
-            return Violation.of(id(), List.of(), Clause.of("%s sent %s and got %s, but in the end %s got %s",
+            return Violation.of(id(), List.of(), Clause.of("%s sent %s and got %s, but after recovery %s got %s",
                     lost.command.client(), lost.command.text(), lost.acknowledgement, lost.query.text(),
                     lost.lastReply == null ? Clause.of("no reply") : lost.lastReply));
         }

@@ -85,7 +85,7 @@ record Availability(Definition scenario, Duration limit,
                     .filter(name -> now - Math.max(calmSinceNanos, singletons.get(name)) > limit.toNanos()).findFirst()
                     .map(name -> new Violation(id(), List.of(), "singleton", "the singleton " + name
                             + " has not run for " + Form.seconds(limit.toNanos())
-                            + ", although a majority of the nodes was healthy"))
+                            + ", although a majority of the nodes were healthy"))
                     .orElse(null);
         }
 
@@ -180,11 +180,12 @@ record Availability(Definition scenario, Duration limit,
         private Clause describe(ClientEvent command, Cluster cluster) {
             String error = errors.get(command.text());
             if (command.begins(ClientEvent.Role.SESSION)) {
-                return Clause.of("a session of %s does not succeed in the end; %s", cluster.name(command.node()),
-                        error == null ? Clause.of("it still waits") : Clause.of("its result is %s", error));
+                return Clause.of("a session of %s did not succeed after faults stopped; %s",
+                        cluster.name(command.node()),
+                        error == null ? Clause.of("it is still waiting") : Clause.of("its result is %s", error));
             }
-            return error == null ? Clause.of("no node replies to %s in the end", command.text())
-                    : Clause.of("no node serves %s in the end; the last reply is %s", command.text(), error);
+            return error == null ? Clause.of("no node replied to %s after faults stopped", command.text())
+                    : Clause.of("no node served %s after faults stopped; the last reply was %s", command.text(), error);
         }
     }
 }

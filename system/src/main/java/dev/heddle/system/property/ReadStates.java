@@ -374,7 +374,7 @@ public final class ReadStates implements States {
         }
         List<?> replies = (List<?>) read.getValue();
         int unshown = Math.max(0, replies.size() - MAX_SHOWN);
-        return Clause.of(unshown == 0 ? "clients were told %s" : "clients were told … %s",
+        return Clause.of(unshown == 0 ? "clients received %s" : "clients received … %s",
                 cluster.text(replies.subList(unshown, replies.size())));
     }
 

@@ -36,11 +36,11 @@ class EarnedPassTest {
             exitsOnAnotherThread      | 2 | startup of app called System.exit(3)
             exitsInAFuture            | 2 | startup of app called System.exit(3)
             printsItsError            | 2 | no space
-            lingers                   | 2 | it logged "cannot bind" without a fault
+            lingers                   | 2 | it logged "cannot bind" before any fault was injected
             failsInAFuture            | 2 | no key in a future that was never read
             failsInAnExecutor         | 2 | no key in a future that was never read
             failsInAForkJoinTask      | 2 | no key in a future that was never read
-            waitsForEver              | 2 | its main method waits forever
+            waitsForEver              | 2 | its main method blocks forever
             joinsAFailedForkJoinTask  | 0 | no violation
             handlesAFailedFuture      | 0 | no violation
             handlesAFailedTask        | 0 | no violation
@@ -56,8 +56,8 @@ class EarnedPassTest {
             alwaysThrows              | 2 | startup of app threw
             servesDespiteAMissingPeer | 0 | no violation
             isReadyDespiteAnError     | 0 | no violation
-            batchJob                  | 0 | not covered: the work of app, which ended without an error
-            printsItsUsage            | 0 | may have given up early: no client or property checked its result
+            batchJob                  | 0 | not covered: whether app completed its work (it exited without an error
+            printsItsUsage            | 0 | without an error, but no client or property checked the result
             startsTheSecondTime       | 0 | no violation
             """)
     void theApplicationMustComeUp(String scenario, int exit, String words) {
@@ -119,7 +119,7 @@ class EarnedPassTest {
             doesNothing           |  2 | no session of the client shopper reached a server
             hidesARefusal         |  2 | no session of the client shopper reached a server
             hidesADeadServer      | 10 | no server has accepted a connection
-            getsErrorsWithTheJdk  | 10 | a session of shopper does not succeed in the end
+            getsErrorsWithTheJdk  | 10 | a session of shopper did not succeed after faults stopped
             ignoresAnError        | 10 | its result is HttpReply[status=500
             oneOfTwoHangs         |  2 | no session of the client payer reached a server and ran to completion
             mostSessionsHang      |  2 | most sessions of shopper did not finish

@@ -17,7 +17,7 @@ class ProcessEndsTest {
         "hookJoinsMain, no violation",
         "hookJoinsExitingThread, no-deadlock violated",
         "hookExits, no-deadlock violated",
-        "hookWaits, waited without a timeout",
+        "hookWaits, a handler blocked indefinitely",
         "mainThrowsLater, no-uncaught-exception violated"
     })
     void endsAsAJvmDoes(String scenario, String verdict) {

@@ -255,7 +255,7 @@ class ReplayCommandTest {
                 VIOLATING.substring(0, VIOLATING.length() - 3), ":15: the last line has no line break",
                 VIOLATING.replace("nodes: 3", "nodes: many"), ":3: 'nodes: many' is not",
                 VIOLATING.replace("deliver n2", "devour n2"), ":14: unknown event 'devour'",
-                VIOLATING.replace("hello", "hel\0lo"), ":14: a NUL byte",
+                VIOLATING.replace("hello", "hel\0lo"), ":14: unexpected NUL byte",
                 VIOLATING.replace("hello", "h".repeat(1 << 20)), ":14: the line is longer",
                 VIOLATING.replace("boot n3", "boot n7"), ":13: event 3: unknown node 'n7'",
                 VIOLATING.replace("bugs: greedy-45", "bugs: greedy-54"), "did you mean greedy-45?",

@@ -103,7 +103,7 @@ class SilentMistakesTest {
     @Test
     void thingsThatGrowWithTheCommandsAreListed() {
         expect(passes("leaks"), "possible leak: 24 PerRequest actors created at _ are left after 24 commands",
-                "threads created at _", "periodic timers created at _", "24 messages that wait for");
+                "threads created at _", "periodic timers created at _", "24 messages waiting for");
         expect(passes("leakedConnections"), "connections created at _");
     }
 

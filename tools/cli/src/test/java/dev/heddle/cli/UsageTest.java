@@ -43,7 +43,7 @@ class UsageTest {
         "list --classpath pom.xml             | classpath: 'pom.xml' is neither a directory of classes nor a jar",
         "fuzz toy --classpath=                | --classpath: there is no jar in ''; specify the jars and directories",
         "fuzz toy --classpath src/*           | --classpath: there is no jar in 'src/*'",
-        "fuzz toy --classpath no/such/*       | classpath: cannot list the jars of 'no/such/*'; correct the directory",
+        "fuzz toy --classpath no/such/*       | classpath: cannot list the jars in 'no/such/*'; correct the directory",
         "fuzz toy toy                         | unexpected argument 'toy'",
         "fuzz toy --bgu x                     | unknown option '--bgu'; did you mean --bug?",
         "fuzz toy --bug greedy-54             | unknown bug 'greedy-54'; did you mean greedy-45?",

@@ -50,7 +50,7 @@ public final class ActorAdvice {
         if (host != null) {
             host.sends(receiver, message);
             if (message instanceof Terminate && !host.runsTests()) {
-                ExplanationAdvice.does(Clause.Type.CALL, "calls stop for %s", receiver.self().path().name());
+                ExplanationAdvice.does(Clause.Type.CALL, "calls stop on %s", receiver.self().path().name());
             }
         }
     }
@@ -160,7 +160,7 @@ public final class ActorAdvice {
         // A test kit can run a handler directly, which is detectable only from the current message.
         boolean idle = !mailbox.actor().isInHandler() && cell.currentMessage() == null;
         if (idle && SimulatedThread.currentOwner() != null) {
-            SimulatedThread.current().reportForeignUse("the ActorContext, which only a handler of its actor may use",
+            SimulatedThread.current().reportForeignUse("the ActorContext, which only its own actor may use",
                     method.isEmpty() ? "uses it" : "calls " + method);
         }
     }

@@ -97,7 +97,7 @@ public final class ExplanationAdvice {
     /** Called when a stream's buffer is full and drops elements. */
     public static void overflows(Object strategy) {
         StepNotes.note(Note.Kind.LOSS,
-                () -> Clause.of("drops an element, because the buffer of a stream is full (%s)", Texts.kind(strategy)));
+                () -> Clause.of("drops an element because a stream buffer is full (%s)", Texts.kind(strategy)));
     }
 
     /**

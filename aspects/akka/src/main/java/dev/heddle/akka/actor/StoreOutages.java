@@ -39,16 +39,17 @@ final class StoreOutages {
         } else if (SqlErrors.hasState(failure, DUPLICATE_KEY::equals)) {
             // A write may commit after it has timed out and its actor has recovered.
             remarks.accept(new Remark(Remark.Topic.SOUGHT,
-                    "a duplicate key in a journal or store was blamed on a fault (two writers would also cause it)"));
+                    "a duplicate key in a journal or store (attributed to an injected fault, but two writers could"
+                            + " also cause it)"));
             return true;
         } else if (SqlErrors.meansFull(failure) || SqlErrors.hasState(failure, DEADLOCK::equals)) {
             remarks.accept(new Remark(Remark.Topic.SOUGHT,
-                    "a deadlock or too many connections in a journal or store were blamed on a fault"));
+                    "a deadlock or connection limit error in a journal or store (attributed to an injected fault)"));
             return true;
         } else if (SqlErrors.hasState(failure, Objects::isNull)) {
             // A connection pool reports no SQLSTATE if it has closed the connection.
             remarks.accept(new Remark(Remark.Topic.SOUGHT,
-                    "an SQLException without an SQLSTATE in a journal or store was blamed on a fault"));
+                    "an SQLException without an SQLSTATE in a journal or store (attributed to an injected fault)"));
             return true;
         }
         return false;

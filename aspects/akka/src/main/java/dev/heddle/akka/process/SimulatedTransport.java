@@ -198,8 +198,8 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
             SerializedMessage serialized = MessageSerializer.serialize(system(), message);
             long limit = frameBytes.applyAsLong(recipient.path());
             if (serialized.getSerializedSize() > limit) {
-                throw new OversizedPayloadException("a " + content.getClass().getSimpleName() + " is dropped, because"
-                        + " it is larger than the maximum-frame-size of " + limit + " bytes");
+                throw new OversizedPayloadException("a " + content.getClass().getSimpleName()
+                        + " was dropped because it exceeds the maximum-frame-size of " + limit + " bytes");
             }
             String receiver = recipient.path().toSerializationFormat();
             String from = sender == null ? null : pathWithAddress(sender);

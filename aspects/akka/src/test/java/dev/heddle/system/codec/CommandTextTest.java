@@ -191,7 +191,7 @@ class CommandTextTest {
 
     @Test
     void commandsThatCouldNotBeReadBack() {
-        String advice = " cannot be built from its fields; use a record, a case class or a static class";
+        String advice = " cannot be reconstructed from its fields; use a record, a case class or a static class";
         Runnable lambda = () -> {};
         class Local {
             final int hash = CommandTextTest.this.hashCode();

@@ -90,7 +90,7 @@ public final class DockerStub {
     }
 
     private static Error refusal(String action) {
-        return Carrier.refusal(action + ", for which Testcontainers needs a real Docker daemon",
+        return Carrier.refusal(action + ", which requires a real Docker daemon",
                 "start PostgreSQL and Kafka as single containers, and use them only through their ports;"
                         + " see docs/testcontainers.md");
     }

@@ -128,7 +128,7 @@ class SessionsTest {
     @Test
     @Tag("nightly")
     void aReadBackFindsALostOrder() {
-        finds("but in the end GET /orders/o1",
+        finds("but after recovery GET /orders/o1",
                 () -> durableShop().skipProperties("client-assertions", "charged-once").tolerates(Fault.CRASH));
     }
 
@@ -146,7 +146,7 @@ class SessionsTest {
 
     @Test
     void sessionsMustSucceedInTheEnd() {
-        finds("a session of user does not succeed in the end", () -> Scenario.processes(1, () -> count(1))
+        finds("a session of user did not succeed after faults stopped", () -> Scenario.processes(1, () -> count(1))
                 .client("user", session -> session.http().get("/")).check(Property.staysAvailable(RECOVERY)));
     }
 

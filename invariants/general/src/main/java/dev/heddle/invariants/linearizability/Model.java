@@ -20,8 +20,8 @@ record Model<S>(SequentialSpec<S> spec, Predicate<String> reads) {
     S step(S state, String command, Reply reply) {
         S after = spec.step(state, command, reply);
         if (after != null && reads.test(command) && !after.equals(state)) {
-            throw HookError.wrong("Linearizability.withReads", "takes '" + command
-                    + "' for a read, but in the model it changes " + state + " to " + after);
+            throw HookError.wrong("Linearizability.withReads", "treats '" + command
+                    + "' as a read, but in the model it changes " + state + " to " + after);
         }
         return after;
     }

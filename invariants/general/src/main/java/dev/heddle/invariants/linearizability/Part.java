@@ -100,7 +100,7 @@ final class Part<S> {
                 .map(o -> o.client() + " " + o.command() + " -> " + o.reply().text()
                         + " [" + (times.indexOf(o.invokedAt()) + 1) + "-" + (times.indexOf(o.answeredAt()) + 1) + "]")
                 .collect(Collectors.joining(", "));
-        return others == 0 ? Clause.value(operations) : Clause.of("%s; %s more answered", operations, others);
+        return others == 0 ? Clause.value(operations) : Clause.of("%s; %s more completed", operations, others);
     }
 
     /**

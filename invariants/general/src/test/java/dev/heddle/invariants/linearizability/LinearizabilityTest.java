@@ -65,7 +65,7 @@ class LinearizabilityTest {
         tell(1, "b");
         ask(3, "get k");
         breaks(3, "a", "no order of the operations on k explains the replies:"
-                + " c0 put k a -> ok [1-2], c2 put k b -> ok [3-4], c3 get k -> a [5-6]; 1 more answered");
+                + " c0 put k a -> ok [1-2], c2 put k b -> ok [3-4], c3 get k -> a [5-6]; 1 more completed");
     }
 
     @Test
@@ -86,7 +86,7 @@ class LinearizabilityTest {
         ask(1, "get k");
         tell(1, "none");
         ask(2, "get k");
-        breaks(2, "a", "no order of the operations on k explains the replies: c2 get k -> a [1-2]; 1 more answered");
+        breaks(2, "a", "no order of the operations on k explains the replies: c2 get k -> a [1-2]; 1 more completed");
     }
 
     @Test

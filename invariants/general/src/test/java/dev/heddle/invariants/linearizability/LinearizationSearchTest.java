@@ -220,8 +220,8 @@ class LinearizationSearchTest {
         Model<String> model = new Model<>(new Register(), command -> true);
         LinearizationSearch<String> search = new LinearizationSearch<>(model, List.of(put(0, 1, "a")), BOUND);
         HookError error = assertThrows(HookError.class, search::run);
-        assertEquals("Linearizability.withReads takes 'put k a' for a read,"
-                + " but in the model it changes none to a", error.getMessage());
+        assertEquals("Linearizability.withReads treats 'put k a' as a read, but in the model it changes none to a",
+                error.getMessage());
     }
 
     @Test

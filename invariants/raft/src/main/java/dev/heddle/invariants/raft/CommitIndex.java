@@ -39,7 +39,7 @@ final class CommitIndex extends RaftProperty {
         }
         long last = view.log().lastIndex();
         return index <= last ? null : new Violation(ID, List.of(name), "beyond-log",
-                "the commit index of " + name + " is " + index + ", its log ends at " + last).showing(RaftView.LOG);
+                "the commit index of " + name + " is " + index + ", but its log ends at " + last).showing(RaftView.LOG);
     }
 
     @Override

@@ -79,13 +79,14 @@ record Convergence(Duration stays) implements Invariant {
             boolean changed = changed(cluster);
             if (!super.isOwedBy(cluster) && changed) {
                 return Violation.of(ID, leader < 0 ? List.of() : List.of(cluster.name(leader)),
-                        "no leader stays although a majority is connected; "
-                                + (leader < 0 ? "now there is none" : "now it is " + cluster.name(leader))
+                        "there is no stable leader although a majority is connected; "
+                                + (leader < 0 ? "there is currently no leader"
+                                : "the current leader is " + cluster.name(leader))
                                 + ", in term " + term)
                         .showing(RaftView.LEADER, RaftView.TERM);
             }
             return leader < 0
-                    ? Violation.of(ID, List.of(), "there is no leader after faults have stopped")
+                    ? Violation.of(ID, List.of(), "there is still no leader after faults stopped")
                             .showing(RaftView.LEADER)
                     : missing(cluster, leader, (RaftView) cluster.view(leader));
         }
@@ -107,8 +108,8 @@ record Convergence(Duration stays) implements Invariant {
         String name = cluster.name(leader);
         if (!commits(cluster, view)) {
             return Violation.of(ID, List.of(name), name + ", leader of term " + view.term()
-                    + ", commits nothing of its term after faults have stopped: its commit index is "
-                    + view.commitIndex() + ", its log ends at " + view.log().lastIndex())
+                    + ", failed to commit entries from its own term after faults stopped: its commit index is "
+                    + view.commitIndex() + ", but its log ends at " + view.log().lastIndex())
                     .showing(RaftView.LEADER, RaftView.TERM, RaftView.LOG);
         }
         return straggler(cluster, leader, view);
@@ -183,10 +184,11 @@ record Convergence(Duration stays) implements Invariant {
                     && (view.term() != led.term() || (probedInTime(cluster)
                             ? !hasCommittedIn(led.term(), view)
                             : view.commitIndex() < led.commitIndex()))) {
-                return Violation.of(ID, List.of(cluster.name(leader), name), name + " does not follow "
-                        + cluster.name(leader) + " after faults have stopped: it is in term " + view.term()
-                        + " and has committed up to " + view.commitIndex() + ", the leader in term " + led.term()
-                        + " up to " + led.commitIndex()).showing(RaftView.LEADER, RaftView.TERM);
+                return Violation.of(ID, List.of(cluster.name(leader), name), name + " did not catch up with "
+                        + cluster.name(leader) + " after faults stopped: it is in term " + view.term()
+                        + " and has committed up to " + view.commitIndex() + ", while the leader is in term "
+                        + led.term() + " and has committed up to " + led.commitIndex())
+                        .showing(RaftView.LEADER, RaftView.TERM);
             }
         }
         return null;

@@ -149,7 +149,7 @@ final class Durability extends RaftProperty {
             }
             String name = cluster.name(event.node());
             return new Violation(ID, List.of(name), "beyond-log", name + " told " + event.client()
-                    + " that its command is committed at index " + index + ", its log ends at " + log.lastIndex())
+                    + " that its command is committed at index " + index + ", but its log ends at " + log.lastIndex())
                     .showing(RaftView.LOG);
         } else if (index < log.firstIndex() || isKnown(index, log)) {
             return null;

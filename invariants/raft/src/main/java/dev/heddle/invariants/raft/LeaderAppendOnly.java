@@ -53,7 +53,7 @@ final class LeaderAppendOnly extends RaftProperty {
         String change = lost > now.lastIndex() ? " deleted " + Logs.text(before, lost)
                 : " overwrote " + Logs.text(before, lost) + " with " + Logs.text(now, lost);
         return Violation.of(ID, List.of(leader),
-                leader + ", leading term " + term + "," + change + " at index " + lost).showing(RaftView.TERM);
+                leader + ", leader of term " + term + "," + change + " at index " + lost).showing(RaftView.TERM);
     }
 
     @Override

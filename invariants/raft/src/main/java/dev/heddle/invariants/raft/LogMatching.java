@@ -125,11 +125,12 @@ final class LogMatching extends RaftProperty {
         String otherName = cluster.name(other.node());
         String had = other.command()
                 ? Logs.text(log.termAt(index), other.value())
-                : "one behind an entry of term " + other.value();
+                : "one following an entry of term " + other.value();
         String has = Logs.text(log, index)
-                + (other.command() ? "" : " behind an entry of term " + termBefore(log, index));
+                + (other.command() ? "" : " following an entry of term " + termBefore(log, index));
         return Violation.of(ID, List.of(name, otherName), name + " has " + has + " at index " + index + ", where "
-                + otherName + " had " + had + " before: term " + log.termAt(index) + " has one entry there")
+                + otherName + " had " + had + " earlier; term " + log.termAt(index)
+                + " can have only one entry at that index")
                 .showing(RaftView.TERM);
     }
 }

@@ -34,6 +34,6 @@ class CommitIndexTest {
     void exceedingTheLogIsAViolation() {
         history.step(2, follower(1, log(1, 1)).withCommitIndex(2))
                 .breaks(2, follower(1, log(1)).withCommitIndex(2), List.of("n2"),
-                        "the commit index of n2 is 2, its log ends at 1");
+                        "the commit index of n2 is 2, but its log ends at 1");
     }
 }

@@ -78,36 +78,40 @@ class ConvergenceTest {
     @Test
     void staleLeaderIsAStraggler() {
         state(leader(1, log(1)), leader(2, log(1)), in(2, 0), in(2, 0));
-        assertUnmet(List.of("n2", "n1"), "n1 does not follow n2 after faults have stopped:"
-                + " it is in term 1 and has committed up to 0, the leader in term 2 up to 0");
+        assertUnmet(List.of("n2", "n1"), "n1 did not catch up with n2 after faults stopped:"
+                + " it is in term 1 and has committed up to 0, while the leader is in term 2 and has committed up to"
+                + " 0");
     }
 
     @Test
     void missingLeaderIsAViolation() {
         state(in(2, 2), in(2, 2), in(2, 2), in(2, 2));
-        assertUnmet(List.of(), "there is no leader after faults have stopped");
+        assertUnmet(List.of(), "there is still no leader after faults stopped");
     }
 
     @Test
     void probedLeaderMustCommitInItsTerm() {
         probed();
         state(leader(3, log(1, 2)).withCommitIndex(2), in(3, 2), in(3, 2), in(3, 2));
-        assertUnmet(List.of("n1"), "n1, leader of term 3, commits nothing of its term after faults have stopped:"
-                + " its commit index is 2, its log ends at 2");
+        assertUnmet(List.of("n1"),
+                "n1, leader of term 3, failed to commit entries from its own term after faults stopped:"
+                + " its commit index is 2, but its log ends at 2");
     }
 
     @Test
     void appendedEntriesMustCommit() {
         state(leader(2, log(1, 2)).withCommitIndex(1), in(2, 1), in(2, 1), in(2, 1));
-        assertUnmet(List.of("n1"), "n1, leader of term 2, commits nothing of its term after faults have stopped:"
-                + " its commit index is 1, its log ends at 2");
+        assertUnmet(List.of("n1"),
+                "n1, leader of term 2, failed to commit entries from its own term after faults stopped:"
+                + " its commit index is 1, but its log ends at 2");
     }
 
     @Test
     void followersMustLearnTheCommitIndex() {
         state(leader(2, log(1, 2)).withCommitIndex(2), in(2, 2), in(2, 1), in(2, 2));
-        assertUnmet(List.of("n1", "n3"), "n3 does not follow n1 after faults have stopped:"
-                + " it is in term 2 and has committed up to 1, the leader in term 2 up to 2");
+        assertUnmet(List.of("n1", "n3"), "n3 did not catch up with n1 after faults stopped:"
+                + " it is in term 2 and has committed up to 1, while the leader is in term 2 and has committed up to"
+                + " 2");
     }
 
     @Test
@@ -126,8 +130,9 @@ class ConvergenceTest {
         state(leader(2, new PlainLog(3, List.of())).withCommitIndex(2));
         settled();
         state(leader(3, compacted).withCommitIndex(2), in(3, 2), in(3, 2), in(3, 2));
-        assertUnmet(List.of("n1"), "n1, leader of term 3, commits nothing of its term after faults have stopped:"
-                + " its commit index is 2, its log ends at 2");
+        assertUnmet(List.of("n1"),
+                "n1, leader of term 3, failed to commit entries from its own term after faults stopped:"
+                + " its commit index is 2, but its log ends at 2");
     }
 
     /** Checks the guarantees that PreVote and CheckQuorum give if links are severed. */
@@ -152,7 +157,7 @@ class ConvergenceTest {
         state(in(2, 2), in(2, 2), in(2, 2), in(2, 2));
         severed("n1 -> n2");
         settled();
-        promised("there is no leader after faults have stopped");
+        promised("there is still no leader after faults stopped");
     }
 
     @Test
@@ -167,26 +172,26 @@ class ConvergenceTest {
     void leaderMustBeStableIfALinkIsSevered() {
         state(leader(2, log(1, 2)).withCommitIndex(2), in(2, 2), in(2, 2), in(7, 0));
         severed("n1 -> n4");
-        promised("no leader stays although a majority is connected; now it is n1, in term 2");
+        promised("there is no stable leader although a majority is connected; the current leader is n1, in term 2");
         afterMillis(999);
-        promised("no leader stays although a majority is connected; now it is n1, in term 2");
+        promised("there is no stable leader although a majority is connected; the current leader is n1, in term 2");
         state(leader(3, log(1, 3)).withCommitIndex(2), in(3, 2), in(3, 2));
         afterMillis(1);
-        promised("no leader stays although a majority is connected; now it is n1, in term 3");
+        promised("there is no stable leader although a majority is connected; the current leader is n1, in term 3");
         afterMillis(1000);
         assertFalse(promising.awaits(cluster));
         assertNull(promising.atEnd(cluster, true), "n4 does not hear n1, so it need not follow");
         state(in(3, 2));
-        promised("no leader stays although a majority is connected; now there is none, in term 3");
+        promised("there is no stable leader although a majority is connected; there is currently no leader, in term 3");
         afterMillis(1000);
-        promised("there is no leader after faults have stopped");
+        promised("there is still no leader after faults stopped");
     }
 
     @Test
     void leaderMayBeNewIfAllNodesAreConnected() {
         state(leader(2, log(1, 2)).withCommitIndex(2), in(2, 2), in(2, 2), in(7, 0));
-        promised("n4 does not follow n1 after faults have stopped: it is in term 7 and has committed up to 0,"
-                + " the leader in term 2 up to 2");
+        promised("n4 did not catch up with n1 after faults stopped: it is in term 7 and has committed up to 0, while"
+                + " the leader is in term 2 and has committed up to 2");
         state(leader(8, log(1, 8)).withCommitIndex(2), in(8, 2), in(8, 2), in(8, 2));
         assertFalse(promising.awaits(cluster));
     }
@@ -197,8 +202,8 @@ class ConvergenceTest {
         severed("n1 -> n4");
         assertTrue(promising.awaits(cluster));
         afterMillis(1000);
-        promised("n3 does not follow n1 after faults have stopped: it is in term 2 and has committed up to 1,"
-                + " the leader in term 2 up to 2");
+        promised("n3 did not catch up with n1 after faults stopped: it is in term 2 and has committed up to 1, while"
+                + " the leader is in term 2 and has committed up to 2");
         severed("n3 -> n1");
         assertFalse(promising.awaits(cluster), "n3 hears n1, but n1 does not hear n3");
         severed("n2 -> n4");
@@ -214,7 +219,7 @@ class ConvergenceTest {
         state(member, member, member, in(2, 2));
         assertFalse(promising.awaits(cluster), "n4 does not know of the change");
         state(member, member, member, member);
-        promised("there is no leader after faults have stopped");
+        promised("there is still no leader after faults stopped");
         state(member, member, member, new Changing(member));
         assertFalse(promising.awaits(cluster), "a change is under way");
         state(member, member, member, null);

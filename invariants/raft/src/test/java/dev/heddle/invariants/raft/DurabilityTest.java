@@ -102,7 +102,7 @@ class DurabilityTest {
     @Test
     void acknowledgingAMissingEntryIsAViolation() {
         history.step(1, leader(1, ONE)).tells(1, "committed 2").breaks(1, leader(1, ONE), List.of("n1"),
-                "n1 told c1 that its command is committed at index 2, its log ends at 1");
+                "n1 told c1 that its command is committed at index 2, but its log ends at 1");
     }
 
     @Test

@@ -53,30 +53,30 @@ class LeaderAppendOnlyTest {
     @Test
     void deletingIsAViolation() {
         history.step(1, leader(2, log(1, 2, 2)))
-                .breaks(1, leader(2, log(1, 2)), List.of("n1"), "n1, leading term 2, deleted 2:c3t2 at index 3");
+                .breaks(1, leader(2, log(1, 2)), List.of("n1"), "n1, leader of term 2, deleted 2:c3t2 at index 3");
     }
 
     @Test
     void deletingAllIsAViolation() {
         history.step(1, leader(2, log(1, 2)))
-                .breaks(1, leader(2, log()), List.of("n1"), "n1, leading term 2, deleted 1:c1t1 at index 1");
+                .breaks(1, leader(2, log()), List.of("n1"), "n1, leader of term 2, deleted 1:c1t1 at index 1");
     }
 
     @Test
     void overwritingTheTermIsAViolation() {
         history.step(1, leader(2, log(1, 1, 2))).breaks(1, leader(2, log(1, 2, 2, 2)), List.of("n1"),
-                "n1, leading term 2, overwrote 1:c2t1 with 2:c2t2 at index 2");
+                "n1, leader of term 2, overwrote 1:c2t1 with 2:c2t2 at index 2");
     }
 
     @Test
     void overwritingTheCommandIsAViolation() {
         history.step(1, leader(2, log(1).append(2, "x"))).breaks(1, leader(2, log(1).append(2, "y")), List.of("n1"),
-                "n1, leading term 2, overwrote 2:x with 2:y at index 2");
+                "n1, leader of term 2, overwrote 2:x with 2:y at index 2");
     }
 
     @Test
     void deletingBehindACompactionIsAViolation() {
         history.step(1, leader(2, log(1, 1, 2, 2))).breaks(1, leader(2, log(1, 1, 2).compactTo(2)), List.of("n1"),
-                "n1, leading term 2, deleted 2:c4t2 at index 4");
+                "n1, leader of term 2, deleted 2:c4t2 at index 4");
     }
 }

@@ -96,7 +96,8 @@ class LogMatchingTest {
     void entriesLostInACrashAreRemembered() {
         history.step(1, leader(1, log(1).append(1, "lost"))).crash(1).step(1, follower(1, log(1)))
                 .breaks(2, leader(1, log(1).append(1, "other")), List.of("n2", "n1"),
-                        "n2 has 1:other at index 2, where n1 had 1:lost before: term 1 has one entry there");
+                        "n2 has 1:other at index 2, where n1 had 1:lost earlier; term 1 can have only one entry at"
+                                + " that index");
     }
 
     @Test
@@ -104,14 +105,16 @@ class LogMatchingTest {
         history.step(1, follower(2, log(1, 2))).step(1, follower(3, log(1, 3)))
                 .step(2, follower(3, log(1, 3)))
                 .breaks(3, follower(2, log(1).append(2, "other")), List.of("n3", "n1"),
-                        "n3 has 2:other at index 2, where n1 had 2:c2t2 before: term 2 has one entry there");
+                        "n3 has 2:other at index 2, where n1 had 2:c2t2 earlier; term 2 can have only one entry at"
+                                + " that index");
     }
 
     @Test
     void compactedEntriesAreRemembered() {
         history.step(1, leader(1, log(1, 1))).step(1, leader(1, log(1, 1).compactTo(2)))
                 .breaks(2, follower(1, log(1).append(1, "other")), List.of("n2", "n1"),
-                        "n2 has 1:other at index 2, where n1 had 1:c2t1 before: term 1 has one entry there");
+                        "n2 has 1:other at index 2, where n1 had 1:c2t1 earlier; term 1 can have only one entry at"
+                                + " that index");
     }
 
     @Test
@@ -119,8 +122,9 @@ class LogMatchingTest {
         history.step(1, leader(3, log(1, 1, 3))).step(1, follower(4, log(1, 1, 4)))
                 .step(2, follower(3, log(1, 2)))
                 .breaks(2, follower(3, log(1, 2, 3)), List.of("n2", "n1"),
-                        "n2 has 3:c3t3 behind an entry of term 2 at index 3,"
-                                + " where n1 had one behind an entry of term 1 before: term 3 has one entry there");
+                        "n2 has 3:c3t3 following an entry of term 2 at index 3,"
+                                + " where n1 had one following an entry of term 1 earlier; term 3 can have only one"
+                                + " entry at that index");
     }
 
     @Test
@@ -132,8 +136,9 @@ class LogMatchingTest {
     @Test
     void snapshotRevealsThePredecessorOfAnEntry() {
         history.step(1, leader(3, log(1, 1, 3).compactTo(2))).crash(1)
-                .breaks(2, follower(3, log(1, 2, 3)), List.of("n2", "n1"), "n2 has 3:c3t3 behind an entry of term 2"
-                        + " at index 3, where n1 had one behind an entry of term 1 before: term 3 has one entry there");
+                .breaks(2, follower(3, log(1, 2, 3)), List.of("n2", "n1"), "n2 has 3:c3t3 following an entry of term 2"
+                        + " at index 3, where n1 had one following an entry of term 1 earlier; term 3 can have only"
+                        + " one entry at that index");
     }
 
     @Test
@@ -141,7 +146,8 @@ class LogMatchingTest {
         PlainLog other = log(1).append(1, "other");
         history.step(1, leader(1, log(1, 1))).step(1, leader(1, other)).step(2, follower(1, log(1)))
                 .breaks(2, follower(1, other), List.of("n2", "n1"),
-                        "n2 has 1:other at index 2, where n1 had 1:c2t1 before: term 1 has one entry there");
+                        "n2 has 1:other at index 2, where n1 had 1:c2t1 earlier; term 1 can have only one entry at"
+                                + " that index");
     }
 
     @Test
@@ -158,7 +164,8 @@ class LogMatchingTest {
         history.step(1, follower(5, far)).step(2, follower(5, before)).step(2, follower(5, far))
                 .breaks(3, follower(5, new PlainLog(1_000_000_000, List.of(new PlainLog.Entry(4, "c")))),
                         List.of("n3", "n2"),
-                        "n3 has 4:c at index 1000000000, where n2 had 4:b before: term 4 has one entry there");
+                        "n3 has 4:c at index 1000000000, where n2 had 4:b earlier; term 4 can have only one entry at"
+                                + " that index");
     }
 
     @Test

@@ -266,13 +266,14 @@ public final class Kafka implements Service<Map<String, List<String>>> {
             throw HookError.wrong("a property", "reads the acknowledged records of " + topic
                     + ", which TLS hides; remove tls(), or compare the topic with the application's replies");
         }
-        return ReadStates.queried(Clause.of("the acknowledged part of %s", topic), running().acknowledged(topic));
+        return ReadStates.queried(Clause.of("the list of acknowledged records in %s", topic),
+                running().acknowledged(topic));
     }
 
     /** Returns the offsets at which a consumer group would resume, by partition. Omits partitions without a commit. */
     public Map<Integer, Long> committedOffsets(String group, String topic) {
         return ReadStates.queried(
-                Clause.of("the committed position of %s in %s", group, topic),
+                Clause.of("the committed offset of %s in %s", group, topic),
                 running().committedOffsets(group, topic));
     }
 
