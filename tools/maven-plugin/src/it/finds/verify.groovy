@@ -22,7 +22,7 @@ says third, name + ': nothing-oversold violated by warehouse: warehouse has left
 says third, 'left from 0 to -1'
 // It tells of it what the goal fuzz told of its failure, and where it can be looked at.
 says third, 'It passes if'
-says third, 'replay it alone:'
+says third, 'to replay only this schedule:'
 says third, 'report: target/heddle/ShopScenario-nothing-oversold-1.schedule.html'
 assert new File(basedir, 'target/heddle/ShopScenario-nothing-oversold-1.schedule.html').text.contains('Heddle report')
 if (third.contains(':fuzz')) throw new AssertionError('the third build fuzzes')

@@ -115,7 +115,7 @@ final class LoopbackCluster {
         long begin = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - begin > PATIENCE.toNanos()) {
-                throw new TimeoutException("the cluster did not get ready; see target/pekko.log");
+                throw new TimeoutException("the cluster did not become ready; see target/pekko.log");
             }
             Thread.sleep(100);
         }
@@ -133,7 +133,7 @@ final class LoopbackCluster {
     /** Runs an experiment, prints its result, and exits the JVM. The exit code is 1 if the experiment failed. */
     static void report(String defect, Experiment experiment) {
         try {
-            System.out.println(experiment.run() ? "DEFECT: " + defect : "the defect did not show");
+            System.out.println(experiment.run() ? "DEFECT: " + defect : "the defect did not occur");
             Runtime.getRuntime().halt(0);
         } catch (Exception | LinkageError e) {
             e.printStackTrace();

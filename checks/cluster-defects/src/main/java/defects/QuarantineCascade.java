@@ -32,7 +32,7 @@ public final class QuarantineCascade {
     private QuarantineCascade() {}
 
     public static void main(String[] arguments) {
-        LoopbackCluster.report("a victim of a quarantine has shut down another node", QuarantineCascade::run);
+        LoopbackCluster.report("a quarantined node shut down another node", QuarantineCascade::run);
     }
 
     private static boolean run() throws Exception {

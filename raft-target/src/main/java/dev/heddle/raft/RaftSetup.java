@@ -28,7 +28,7 @@ public record RaftSetup(String self, List<String> servers, List<String> members,
                     "a cluster has at most " + MAX_SERVERS + " servers, not " + servers.size());
         }
         if (Set.copyOf(servers).size() != servers.size()) {
-            throw new IllegalArgumentException("a server is named twice in " + servers);
+            throw new IllegalArgumentException("duplicate server name in " + servers);
         }
         if (!servers.contains(self)) {
             throw new IllegalArgumentException(self + " is not one of the servers " + servers);

@@ -46,7 +46,7 @@ final class ServerPositions {
                 return i;
             }
         }
-        throw new IllegalStateException(server + " is not a server of the cluster of " + self);
+        throw new IllegalStateException(server + " is not in the same cluster as " + self);
     }
 
     boolean knows(String server) {

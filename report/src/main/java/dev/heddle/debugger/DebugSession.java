@@ -210,7 +210,7 @@ public final class DebugSession {
         long now = position == 0 ? 0 : timeline.step(position).nanos();
         long next = position == timeline.size() ? now : timeline.step(position + 1).nanos();
         if (event instanceof At at && at.nanos() < now) {
-            throw new DebuggerException("it is " + Form.seconds(now) + " already; go back before "
+            throw new DebuggerException("the time is already " + Form.seconds(now) + "; go back to before "
                     + Form.seconds(at.nanos()) + " first");
         } else if (event instanceof At at) {
             return at;
@@ -243,8 +243,8 @@ public final class DebugSession {
         List<Event> chosen = timeline.chosen(step);
         Event latest = chosen.isEmpty() ? null : chosen.get(chosen.size() - 1);
         if (latest != null && latest.last()) {
-            throw new DebuggerException("after '" + latest.line() + "' all steps are automatic; go back before it"
-                    + " to change the execution");
+            throw new DebuggerException("after '" + latest.line() + "' all steps are automatic; go back to an"
+                    + " earlier step to change the execution");
         }
     }
 
@@ -386,7 +386,7 @@ public final class DebugSession {
         boolean over =
                 timeline.outcome() instanceof Outcome.Violated || timeline.outcome() instanceof Outcome.Unsupported;
         return over
-                ? "'back' returns to the step before, and 'pending' lists other events"
+                ? "'back' returns to the previous step, and 'pending' lists other events"
                 : "go back, or add an event ('pending' lists the possible deliveries)";
     }
 }

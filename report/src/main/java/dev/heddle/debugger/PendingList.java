@@ -77,7 +77,7 @@ final class PendingList {
         }
         for (Pending queued : world.history().created()) {
             if (queued.isQueued() && !world.ready().contains(queued)) {
-                add(INSIDE, (Handover) queued.toEvent(), "", "behind other work");
+                add(INSIDE, (Handover) queued.toEvent(), "", "queued behind other tasks");
             }
         }
     }

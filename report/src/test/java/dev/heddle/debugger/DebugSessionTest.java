@@ -120,7 +120,7 @@ class DebugSessionTest {
         broken.goTo(7);
         DebuggerException refused =
                 assertThrows(DebuggerException.class, () -> broken.perform(events("fire n1 tick #2")));
-        assertTrue(refused.getMessage().contains("'back' returns to the step before"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("'back' returns to the previous step"), refused.getMessage());
         broken.goTo(6);
         broken.perform(events("drop n2 -> n3 Count{2} #1"));
         assertNull(broken.timeline().violation());

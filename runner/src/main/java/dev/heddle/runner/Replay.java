@@ -68,7 +68,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             return recorded.isEmpty() || recorded.containsAll(ran) ? List.of()
                     : List.of("note: the schedule was recorded with " + String.join(", ", recorded)
                             + ", but this replay"
-                            + " used " + String.join(", ", ran) + "; only the same major version replays exactly");
+                            + " used " + String.join(", ", ran) + "; an exact replay requires the same major version");
         }
 
         /** Explains the violation, if there is one. */

@@ -164,7 +164,7 @@ class CheckTest {
     void refusesAScenarioInWhichNothingIsChecked() {
         assertEquals("the search checked nothing: the scenario has no properties (add one with always, never or"
                 + " eventually); no actor received a message after startup; clients issued no commands;"
-                + " send commands with clientsSend, and let the executions deliver them",
+                + " send commands with clientsSend, and run long enough to deliver them",
                 refusal(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));
         String withoutCommands = refusal(() -> Scenario.of(node("tap", n -> new Tap()))
                 .check(repliesToEachCommand(Duration.ofSeconds(1))));

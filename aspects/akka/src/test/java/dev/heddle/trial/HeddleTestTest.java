@@ -251,7 +251,7 @@ class HeddleTestTest {
         Files.writeString(corpus.resolve("Taken-never-spills-1.schedule"), "target: other\n");
         Path small = Path.of("target/heddle/" + Taken.class.getName() + ".neverSpills/minimized.schedule");
         assertHas(only(run(Taken.class)), TestExecutionResult.Status.FAILED,
-                "keep it, so that each build replays it first:",
+                "to replay it in every build, save it as a regression schedule:",
                 "  cp -i " + small + " " + second + System.lineSeparator());
 
         Files.copy(small, second);

@@ -62,7 +62,7 @@ public final class Benchmarks {
         figures.forEach(figure -> addRate(figure.key, figure.unit));
         double overPlain = rates.ratio(Throughput.CONTROLLED.key, Throughput.PLAIN.key);
         double scaling = rates.ratio(TWO_JOBS, ONE_JOB);
-        addLine(100 * overPlain, "% of plain Akka's speed under control");
+        addLine(100 * overPlain, "% of plain Akka's throughput under Heddle");
         addLine(100 * scaling, "% of one worker's deliveries with two workers");
         addLine(startMillis, "ms from the start of a process to its first delivery");
         result.put("jobsScaling", Json.rounded(scaling))

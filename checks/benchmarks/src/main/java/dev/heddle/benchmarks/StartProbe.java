@@ -66,7 +66,7 @@ final class StartProbe {
             String line = out.readLine();
             long end = WallClock.nanos();
             if (!DELIVERED.equals(line)) {
-                throw new IOException("a process started by '" + String.join(" ", command) + "' said: " + line);
+                throw new IOException("a process started by '" + String.join(" ", command) + "' printed: " + line);
             }
             process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
             return (end - start) / 1e6;

@@ -19,11 +19,11 @@ import java.util.TreeMap;
 /** The reported throughput metrics, each with its workload. */
 enum Throughput {
     PLAIN("plainAkkaInlineDeliveriesPerSecond", "deliveries/s, plain Akka on one thread (trivial actor)"),
-    CONTROLLED("controlledDeliveriesPerSecond", "deliveries/s under control (trivial actor)"),
-    RAFT("raftDeliveriesPerSecond", "deliveries/s on the Raft, all invariants after each"),
-    SIMULATED("simulatedEventsPerSecond", "events/s on the Raft in simulated time, all invariants after each"),
-    EXECUTIONS("executionsPerSecond", "executions/s of 200 deliveries on the Raft"),
-    REPLAYS("replaysPerSecond", "replays/s of 25 deliveries on the Raft");
+    CONTROLLED("controlledDeliveriesPerSecond", "deliveries/s under Heddle (trivial actor)"),
+    RAFT("raftDeliveriesPerSecond", "deliveries/s on Raft, checking all invariants at each step"),
+    SIMULATED("simulatedEventsPerSecond", "events/s on Raft in simulated time, checking all invariants at each step"),
+    EXECUTIONS("executionsPerSecond", "executions/s of 200 deliveries on Raft"),
+    REPLAYS("replaysPerSecond", "replays/s of 25 deliveries on Raft");
 
     private static final int NODES = 4;
 

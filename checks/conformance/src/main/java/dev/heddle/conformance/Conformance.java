@@ -91,7 +91,7 @@ public final class Conformance {
             System.out.println(judgement);
             judgements.add(judgement);
         }
-        System.out.printf("%d of %d right, in %d s%n", judgements.stream().filter(Judgement::ok).count(),
+        System.out.printf("%d of %d correct in %d s%n", judgements.stream().filter(Judgement::ok).count(),
                 judgements.size(), (System.nanoTime() - startNanos) / 1_000_000_000);
         return judgements;
     }

@@ -138,7 +138,7 @@ final class HeddleRunner implements AutoCloseable {
         @Override
         public long next() {
             if (counts.total() < started) {
-                counts.add("the execution ended before the program", 1);
+                counts.add("the execution ended before the program finished", 1);
             }
             boolean searching = counts.forbiddenBy(judgement.program()).isEmpty()
                     && !counts.missing(judgement.required()).isEmpty() && started < MAX_EXECUTIONS;

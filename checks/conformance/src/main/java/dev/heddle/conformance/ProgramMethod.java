@@ -20,7 +20,7 @@ public record ProgramMethod(Method method) {
             return List.of(type.getDeclaredMethods()).stream()
                     .filter(method -> method.isAnnotationPresent(Allows.class)).map(ProgramMethod::new).toList();
         } catch (ClassNotFoundException e) {
-            throw new IllegalArgumentException("unknown class of programs '" + className + "'", e);
+            throw new IllegalArgumentException("unknown program class '" + className + "'", e);
         }
     }
 

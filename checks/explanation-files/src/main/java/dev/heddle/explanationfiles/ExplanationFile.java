@@ -28,7 +28,7 @@ public final class ExplanationFile {
                 Files.writeString(file, text);
             } else if (!Files.exists(file) || !Files.readAllLines(file).equals(text.lines().toList())) {
                 throw new AssertionError(
-                        "the explanation differs from " + file + ":\n" + text + "renew it and review the diff: "
+                        "the explanation differs from " + file + ":\n" + text + "regenerate it and review the diff: "
                                 + RENEW);
             }
         } catch (IOException e) {
@@ -40,7 +40,7 @@ public final class ExplanationFile {
     public static void check(AssertionError failure) {
         Matcher parts = FAILURE.matcher(failure.getMessage());
         if (!parts.find()) {
-            throw new AssertionError("the test has not failed in the exact replay of a schedule", failure);
+            throw new AssertionError("the test did not fail during an exact replay of a schedule", failure);
         }
         String explanation = parts.group("headline") + "\n" + parts.group("body").indent(2);
         check(Path.of(parts.group("schedule")), explanation.lines().toList());

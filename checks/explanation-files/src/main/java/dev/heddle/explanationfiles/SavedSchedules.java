@@ -46,7 +46,7 @@ public final class SavedSchedules implements AutoCloseable {
             ExplanationFile.check(file, explanation);
             for (String fact : facts) {
                 if (!explanation.toString().contains(fact)) {
-                    throw new AssertionError(fact + " is missing in " + explanation);
+                    throw new AssertionError(fact + " is missing from " + explanation);
                 }
             }
         }

@@ -44,7 +44,7 @@ record BugTable(List<BugRow> rows, List<String> quick) {
     private static String expand(String word, Map<String, String> variables) {
         return VARIABLE.matcher(word).replaceAll(use -> {
             if (!variables.containsKey(use.group(1))) {
-                throw new IllegalArgumentException("unknown variable " + use.group() + "; define it before its use");
+                throw new IllegalArgumentException("unknown variable " + use.group() + "; define it before using it");
             }
             return Matcher.quoteReplacement(variables.get(use.group(1)));
         });
@@ -54,7 +54,7 @@ record BugTable(List<BugRow> rows, List<String> quick) {
         BugRow.Group group = Stream.of(BugRow.Group.values())
                 .filter(one -> one.id.equals(words.get(0)) && words.size() > 5).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("invalid row '" + String.join(" ", words)
-                        + "'; write GROUP NAME VIOLATIONS EXECUTIONS COMMAND"));
+                        + "'; expected GROUP NAME VIOLATIONS EXECUTIONS COMMAND"));
         List<String> violations = group == BugRow.Group.TWIN ? List.of() : List.of(words.get(2).split(","));
         return new BugRow(group, words.get(1), violations,
                 new BugRow.Command(directory, words.subList(4, words.size()), Integer.parseInt(words.get(3))));

@@ -36,7 +36,7 @@ final class ScoreComparison {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("Geometric means, before > after. A miss counts as its whole budget.");
-        lines.add(String.format(ROW, "", "seeds that find", "executions", "steps", "CPU seconds", "ratio"));
+        lines.add(String.format(ROW, "", "failing seeds", "executions", "steps", "CPU seconds", "ratio"));
         rows().forEach(row -> lines.add(line(row.name(), matching(pair -> pair.row().equals(row)))));
         pairs.stream().map(pair -> pair.row().group()).distinct().sorted()
                 .forEach(group -> lines.add(line("all " + group.id, matching(pair -> pair.row().group() == group))));

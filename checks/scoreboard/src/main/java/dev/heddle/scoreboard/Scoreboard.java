@@ -17,7 +17,7 @@ public final class Scoreboard {
               (no option)          search, and fail if the counts differ from expected.txt
               --renew              search, and write the counts to expected.txt
               --compare            compare expected.txt with baseline.txt, without searching
-              --against CHECKOUT   search in turn with another checkout, and compare the two
+              --against CHECKOUT   run each search here and in another checkout, and compare
               --baseline CHECKOUT  search with a checkout of bca47b84 for the rows that baseline.txt lacks""";
 
     private final Path root;

@@ -56,10 +56,10 @@ record RaftOptions(
 
     static RaftOptions of(Setup setup) {
         Switch features = setup.option(
-                "features", "default for all features below that can be switched on", Switch.OFF);
+                "features", "default for all optional features below", Switch.OFF);
         return new RaftOptions(
                 setup.option("pre-vote", "servers ask for pre-votes before an election (thesis 9.6)", features),
-                setup.option("check-quorum", "leaders that reach no majority step down (thesis 6.2)", features),
+                setup.option("check-quorum", "leaders step down without a quorum (thesis 6.2)", features),
                 setup.option("fast-backup", "leaders skip a whole term after a mismatch (5.3)", features),
                 setup.option("lease", "leaders serve reads under a lease (thesis 6.4.1)", features),
                 setup.option("compaction", "servers replace applied entries with snapshots (7)", features),

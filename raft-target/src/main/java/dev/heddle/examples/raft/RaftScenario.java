@@ -66,7 +66,7 @@ public final class RaftScenario {
         if (setup.nodes() > MAX_SERVERS) {
             throw new IllegalArgumentException(
                     "raft supports at most " + MAX_SERVERS + " nodes, not " + setup.nodes()
-                            + "; give --nodes " + MAX_SERVERS);
+                            + "; use --nodes " + MAX_SERVERS);
         }
         RaftOptions options = RaftOptions.of(setup);
         Supplier<StateMachine> machine = options.clients() == Clients.KV ? KeyValueStore::new : WordList::new;

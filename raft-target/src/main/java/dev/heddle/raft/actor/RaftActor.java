@@ -190,7 +190,7 @@ public final class RaftActor extends AbstractActorWithTimers {
 
     /** Stops this server and discards the step's effects, because the state may be only partially written. */
     private void stop(StorageException reason) {
-        getContext().getSystem().log().error(reason, "{} stops because its storage failed", config.self());
+        getContext().getSystem().log().error(reason, "{} is stopping because its storage failed", config.self());
         getContext().stop(getSelf());
     }
 

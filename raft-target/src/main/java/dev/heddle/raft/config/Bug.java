@@ -30,13 +30,13 @@ public enum Bug {
     /** A server that forgets its vote can vote for a second candidate in the same term. */
     RAFT_56("a server forgets its vote when it hears from the leader of its term"),
     /** A new leader uses nextIndex values from an earlier term, which may point past the end of its log. */
-    RAFT_58A("a new leader initializes nextIndex and matchIndex only when a message to itself arrives"),
+    RAFT_58A("a new leader initializes nextIndex and matchIndex only on receiving a message from itself"),
     /** The AppendEntries consistency check passes even if the follower's first entry is missing or conflicts. */
-    RAFT_58B("the check of the previous entry passes whenever prevLogIndex is 0 or 1"),
+    RAFT_58B("the log consistency check passes whenever prevLogIndex is 0 or 1"),
     /** The most frequent matchIndex can be higher than the last index replicated on a majority. */
     RAFT_42("the leader commits the most frequent matchIndex instead of the majority's"),
     /** A delayed AppendEntries with fewer entries erases acknowledged entries. */
-    RAFT_66("a follower drops all entries after the previous one before it appends the new ones", REORDERING),
+    RAFT_66("a follower always truncates its log after prevLogIndex before appending entries", REORDERING),
     /** A server restarted by its supervisor has forgotten its vote and its log. */
     RAFT_62("term, vote and log are kept in memory only", EXCEPTIONS),
 
@@ -91,7 +91,7 @@ public enum Bug {
      */
     READ_INDEX_BEFORE_COMMIT("a leader serves reads before it has committed an entry of its term", READS_AND_RETRIES),
     /** A deposed leader does not know about the entries that a later leader has committed. Seen in d-engine#381. */
-    READ_BEFORE_QUORUM("a leader serves reads before a majority has confirmed that it leads",
+    READ_BEFORE_QUORUM("a leader serves reads before a majority has confirmed its leadership",
             READS_AND_RETRIES, THREE_SERVERS),
     /**
      * A reply to an earlier round does not show that the server was still the leader when the read arrived. Seen in
@@ -100,17 +100,17 @@ public enum Bug {
     STALE_READ_INDEX_CONTEXT("late replies to an earlier round of heartbeats confirm a read",
             READS_AND_RETRIES, THREE_SERVERS),
     /** One poorly connected server repeatedly deposes the leader. Described by Howard and Abraham in 2020. */
-    NO_PREVOTE_LIVELOCK("servers that hear no leader depose one that others hear", PRE_VOTE, CHECK_QUORUM),
+    NO_PREVOTE_LIVELOCK("a partially connected server keeps deposing a healthy leader", PRE_VOTE, CHECK_QUORUM),
     /**
      * If enough servers ask for pre-votes simultaneously, none can be elected. Seen in rabbitmq/ra#439 and
      * canonical/raft#279.
      */
-    PREVOTE_DEADLOCK("servers that ask for pre-votes refuse them to each other", PRE_VOTE),
+    PREVOTE_DEADLOCK("pre-candidates reject each other's pre-vote requests", PRE_VOTE),
     /** The old leader never learns of the new term, and the server stays cut off. Seen in etcd#8334. */
     PREVOTE_CHECKQUORUM("a server in a newer term does not answer the leader of an older one",
             PRE_VOTE, CHECK_QUORUM),
     /** Servers that hear from the old leader refuse to elect another one. Seen in openraft#2080. */
-    OLD_LEADER_BLOCKS("a leader that reaches no majority does not step down", PRE_VOTE, CHECK_QUORUM),
+    OLD_LEADER_BLOCKS("a leader that cannot reach a majority does not step down", PRE_VOTE, CHECK_QUORUM),
     /** Without client sessions, servers cannot detect a retry (thesis §6.3). */
     DUPLICATE_APPLY("a command that a client retries is applied each time", READS_AND_RETRIES),
     /** The lease can outlast the election timeout of a follower whose clock runs faster (thesis §6.4.1). */

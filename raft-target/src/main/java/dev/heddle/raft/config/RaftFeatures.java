@@ -22,7 +22,7 @@ public record RaftFeatures(boolean preVote, boolean checkQuorum, boolean fastBac
     public RaftFeatures {
         if (compactEvery < 0 || snapshotChunk < 1) {
             throw new IllegalArgumentException("compaction after " + compactEvery + " entries in chunks of "
-                    + snapshotChunk + ": chunks are at least 1, entries at least 0");
+                    + snapshotChunk + ": the chunk size must be positive, and the entry count must not be negative");
         }
     }
 

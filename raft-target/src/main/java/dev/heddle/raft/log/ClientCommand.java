@@ -16,8 +16,8 @@ public record ClientCommand(String session, long sequence, String text) implemen
     public ClientCommand {
         Objects.requireNonNull(text, "text");
         if (session.isEmpty() ? sequence != 0 : sequence < 1) {
-            throw new IllegalArgumentException("a session's commands are numbered from 1, and without a session"
-                    + " the number is 0: '" + session + "' " + sequence);
+            throw new IllegalArgumentException("the sequence number must be at least 1 in a session, and 0 without"
+                    + " one: '" + session + "' " + sequence);
         }
     }
 

@@ -11,7 +11,7 @@ public record Entry(long term, LogCommand command) {
     public Entry {
         Objects.requireNonNull(command, "command");
         if (term < 1) {
-            throw new IllegalArgumentException("an entry's term is at least 1, not " + term);
+            throw new IllegalArgumentException("an entry's term must be at least 1, was " + term);
         }
     }
 

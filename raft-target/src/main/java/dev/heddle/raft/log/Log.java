@@ -115,7 +115,7 @@ public final class Log {
      */
     public Entry entryAt(long index) {
         if (index <= baseIndex || index > lastIndex()) {
-            throw new IllegalStateException("no entry at index " + index + " of a log of entries from "
+            throw new IllegalStateException("no entry at index " + index + " in a log starting at "
                     + (baseIndex + 1) + " whose last index is " + lastIndex());
         }
         return slots.entries[slot(index)];
@@ -191,7 +191,7 @@ public final class Log {
             return this;
         }
         if (index <= baseIndex) {
-            throw new IllegalStateException("cannot truncate a log of entries from " + (baseIndex + 1)
+            throw new IllegalStateException("cannot truncate a log starting at " + (baseIndex + 1)
                     + " from index " + index);
         }
         if (index == 1) {

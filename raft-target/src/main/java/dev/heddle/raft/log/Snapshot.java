@@ -16,7 +16,7 @@ public record Snapshot(long lastIndex, long lastTerm, Membership membership, Str
         Objects.requireNonNull(membership, "membership");
         Objects.requireNonNull(data, "data");
         if (lastIndex < 1 || lastTerm < 1) {
-            throw new IllegalArgumentException("a snapshot covers at least one entry, not index " + lastIndex
+            throw new IllegalArgumentException("a snapshot must cover an entry, but ends at index " + lastIndex
                     + " of term " + lastTerm);
         }
     }

@@ -112,10 +112,10 @@ final class ActCommands {
         session.perform(List.of(session.settle()));
         view.step(from + 1);
         session.goTo(session.timeline().size());
-        view.note(Presentation.steps(session.position() - from - 1) + " followed automatically");
+        view.note(Presentation.steps(session.position() - from - 1) + " ran automatically");
         view.arrived();
         if (session.timeline().passed()) {
-            view.note("the end: no violation");
+            view.note("execution finished with no violation");
         }
     }
 

@@ -34,7 +34,7 @@ final class LookCommands {
                         List.of(), this::state),
                 new DebuggerCommand(List.of("why", "y"), "why N | PATTERN | step [K]",
                         "show the steps that led to a pending item or to step K",
-                        List.of("N is a number in 'pending', PATTERN as for 'deliver', K by default the current step."),
+                        List.of("N comes from 'pending'. PATTERN works as in 'deliver'. K defaults to this step."),
                         this::why),
                 new DebuggerCommand(List.of("list", "l"), "list [all]", "list the events around the current step",
                         List.of("'>' is the next event, '-' was skipped as impossible, '.' is after the end."),
@@ -85,7 +85,7 @@ final class LookCommands {
         if (arguments.isEmpty() || words[0].equals("step")) {
             int step = words.length > 1 ? Arguments.step(words[1]) : session.position();
             if (step == 0) {
-                throw new DebuggerException("there is no step yet; use why step K or why N");
+                throw new DebuggerException("no step has run yet; use why step K or why N");
             } else if (step > session.timeline().size()) {
                 throw new DebuggerException("there is no step " + step + "; the last one is "
                         + session.timeline().size());

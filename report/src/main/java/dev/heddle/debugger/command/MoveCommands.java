@@ -79,7 +79,7 @@ final class MoveCommands {
 
     private void backTo(Stop wanted) {
         if (!session.goBack(wanted)) {
-            throw missed("no step before this one", wanted);
+            throw missed("no earlier step", wanted);
         }
     }
 
@@ -110,7 +110,7 @@ final class MoveCommands {
         }
         reportStop(hit);
         if (hit == null && session.timeline().passed() && otherwise == session.timeline().size()) {
-            view.note("the end: no violation");
+            view.note("execution finished with no violation");
         }
     }
 
@@ -120,7 +120,7 @@ final class MoveCommands {
         all.addAll(stops());
         Stop hit = session.goForward(all, session.timeline().size());
         if (hit == null) {
-            throw missed("no step from here to the end", wanted);
+            throw missed("no later step", wanted);
         }
         view.step(session.position());
         reportStop(hit);
@@ -138,7 +138,7 @@ final class MoveCommands {
         if (session.position() == session.timeline().size()) {
             throw new DebuggerException(session.timeline().size() == 0
                     ? "the execution is empty; add events with 'boot', 'deliver' or 'go' (see 'help')"
-                    : "this is the end (" + DebugSession.ending(session.timeline()) + "); "
+                    : "the execution has ended (" + DebugSession.ending(session.timeline()) + "); "
                             + DebugSession.continuationHint(session.timeline()));
         }
     }

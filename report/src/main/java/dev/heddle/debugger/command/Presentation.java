@@ -157,8 +157,8 @@ final class Presentation {
         note("the rest of the schedule: " + done + " of " + Quantity.of(after.size(), "event")
                 + (done == 1 ? " still happens" : " still happen")
                 + (skipped.isEmpty() ? ""
-                        : ", " + skipped.size() + " cannot, first '" + skipped.get(0).event().line() + "'")
-                + "; at its end, after step " + session.timeline().size() + ", "
+                        : ", " + skipped.size() + " cannot, starting with '" + skipped.get(0).event().line() + "'")
+                + "; at the end, after step " + session.timeline().size() + ", "
                 + DebugSession.ending(session.timeline()));
     }
 }

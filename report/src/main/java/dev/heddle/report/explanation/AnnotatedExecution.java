@@ -163,7 +163,7 @@ final class AnnotatedExecution implements StepListener {
                 && !node.before().fields().isEmpty()) {
             // A process exposes its state a few steps after it starts. Report a restart, not changes to the previous
             // process's fields.
-            changes.add(new Note(Kind.CHANGE, Clause.of("runs again as a new process"), PROCESS, Note.Site.NONE));
+            changes.add(new Note(Kind.CHANGE, Clause.of("restarts as a new process"), PROCESS, Note.Site.NONE));
         } else if (view != null && node.before() != null) {
             node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
         }

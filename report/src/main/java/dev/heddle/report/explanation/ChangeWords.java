@@ -63,7 +63,7 @@ final class ChangeWords {
                     : Clause.of("removes %s from %s", lost, name);
         }
         return difference.removed.isEmpty() ? Clause.of("adds %s to %s", gained, name)
-                : Clause.of("replaces %s by %s in %s", lost, gained, name);
+                : Clause.of("replaces %s with %s in %s", lost, gained, name);
     }
 
     private static Clause replacement(Clause name, String before, String after) {

@@ -68,7 +68,7 @@ public final class Narrator {
             }
             return outcome instanceof Outcome.Violated end && end.violation().sameSignature(violation)
                     ? new Narrator(replays, schedule, end, execution).explanation(withoutBugs)
-                    : Explanation.untold(violation, "the violation does not occur while the steps are recorded");
+                    : Explanation.untold(violation, "the violation does not occur when step recording is enabled");
         } catch (CancellationException cutShort) {
             return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
         } catch (RuntimeException | VirtualMachineError failed) {
@@ -113,7 +113,7 @@ public final class Narrator {
         Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
         decisiveSetting(relevance.choose(Explanation.MAX_LINES)).ifPresent(ending::add);
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
-                .orElse("No passing execution was found near this one"
+                .orElse("No similar passing execution was found"
                         + (variants.isExhausted() ? " (search limit reached)." : ".")));
         Set<Integer> told = relevance.choose(Explanation.MAX_LINES - 1 - ending.size());
         return new Explanation(violation.headline(),

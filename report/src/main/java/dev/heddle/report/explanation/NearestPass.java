@@ -116,7 +116,7 @@ final class NearestPass {
 
     private Found without(int index) {
         return check(replacing(index), null, At.plain(events.get(index)) instanceof Command command
-                ? command.startsSession() ? "the session of " + command.node() + " does not take place"
+                ? command.startsSession() ? "the session of " + command.node() + " is skipped"
                         : command.client() + " does not send " + command.text()
                 : "step " + (stepOf(index) + 1) + " does not happen", stepOf(index));
     }
@@ -126,7 +126,8 @@ final class NearestPass {
         return first(events.get(index).milderForms(), milder -> At.plain(milder).getClass() != fault.getClass() ? null
                 : check(replacing(index, milder), milder, fault instanceof Crash || fault instanceof CrashPoint
                         ? "the process is only killed in step " + (stepOf(index) + 1) + ", and the power stays on"
-                        : "step " + (stepOf(index) + 1) + " is milder: " + failing.happening(At.plain(milder)),
+                        : "step " + (stepOf(index) + 1) + " has a less severe fault: "
+                                + failing.happening(At.plain(milder)),
                         stepOf(index)))
                 .orElse(null);
     }
@@ -140,7 +141,7 @@ final class NearestPass {
                 ? command.client() + " sends " + (last(command::equals).size() > 1 ? "the last " : "") + command.text()
                         + " to " + command.node()
                 : "step " + (stepOf(index) + 1) + " happens";
-        String rest = index < events.size() - 2 ? ", together with the rest of the schedule" : "";
+        String rest = index < events.size() - 2 ? ", as do all later steps" : "";
         return first(events.get(index) instanceof At ? SHIFT_MILLIS : List.of(), millis -> {
             long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
             List<Event> variant = EventShape.shifted(events, index, nanos);
@@ -213,7 +214,7 @@ final class NearestPass {
     }
 
     private static Found undelayed(String owner, Sentences passing) {
-        return new Found(passing, Sentences.name(owner) + " gets a processor sooner", List.of());
+        return new Found(passing, Sentences.name(owner) + " is scheduled sooner", List.of());
     }
 
     private boolean isOvertaken(int preempted) {

@@ -149,9 +149,9 @@ public final class Sentences {
         String opening = handover == null ? happening(event) : ofNode ? "" : occasion(handover, actor);
         if (handover instanceof Run run && execution.has(step, Kind.FAILED_CALL)) {
             opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
-                    + "\" fails on its way";
+                    + "\" fails in transit";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
-            opening = '"' + lost.message().text() + "\" is lost on its way from " + name(lost.message().from());
+            opening = '"' + lost.message().text() + "\" is lost in transit from " + name(lost.message().from());
         }
         namesOccasion.set(step, !opening.isEmpty());
         List<Note> kept = kept(done);
@@ -334,7 +334,7 @@ public final class Sentences {
                     ? execution.owner(origin.step())
                     : deliver.message().from());
             if (SessionPlan.parse(deliver.message().text()).isPresent()) {
-                return actor + " begins a session";
+                return actor + " starts a session";
             }
             String text = Excerpt.of(plain(deliver.message().text()), MAX_RECEIVED_LENGTH);
             return text.equals("AsyncInput") ? "" : actor + " gets " + text
@@ -345,9 +345,9 @@ public final class Sentences {
                 case MAIN, TIME_LIMIT -> "";
                 case WAKE_UP ->
                     origin.delayNanos() < StepEffects.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
-                            ? "" : actor + " has waited for " + delay
+                            ? "" : actor + " resumes after waiting " + delay
                                     + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
-                case ASK_TIMEOUT -> "an ask of " + actor + " times out after " + delay;
+                case ASK_TIMEOUT -> "an ask from " + actor + " times out after " + delay;
                 case RECEIVE_TIMEOUT -> actor + " gets its receive timeout of " + delay;
                 default ->
                     actor + (fire.timer().contains("$$") ? " gets a timer" : " gets its timer " + brief(fire.timer()))
@@ -360,7 +360,7 @@ public final class Sentences {
             case RESTART -> actor + " restarts";
             case DEATH_WATCH -> actor + " learns that a child or a watched actor has stopped";
             case SUPERVISION -> actor + " learns that a child has failed";
-            case RESUME_AT -> run.resumesAt().equals(Deviations.AFTER_SEND) ? "" : actor + " goes on";
+            case RESUME_AT -> run.resumesAt().equals(Deviations.AFTER_SEND) ? "" : actor + " resumes";
             default -> "";
         };
     }

@@ -213,7 +213,7 @@ final class StepEffects {
                     ? Clause.of("itself")
                     : receiver;
             Clause send = Clause.send(
-                    Sentences.brief(deliver.message().text()), lost ? Clause.of("%s (lost on the way)", shown) : shown);
+                    Sentences.brief(deliver.message().text()), lost ? Clause.of("%s (lost in transit)", shown) : shown);
             return !isOwn(created) || passedOn ? null : new Note(Kind.ACTION, send, receiver, note.site());
         } else if (execution.origin(created).external()) {
             // The database's response is created on the caller's thread, but is not the caller's effect.
@@ -245,7 +245,7 @@ final class StepEffects {
     private static void addDiskUse(DiskUse before, DiskUse after, List<Note> effects) {
         if (after.written() > before.written()) {
             effects.add(plain(Kind.ACTION, Clause.of(
-                    after.synced() == after.written() ? "writes %s with a sync" : "writes %s without a sync",
+                    after.synced() == after.written() ? "writes %s with fsync" : "writes %s without fsync",
                     records(after.written() - before.written()))));
         } else if (after.synced() > before.synced()) {
             effects.add(plain(Kind.ACTION, Clause.of("syncs %s", records(after.synced() - before.synced()))));

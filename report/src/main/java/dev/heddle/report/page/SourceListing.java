@@ -23,7 +23,7 @@ public record SourceListing(SourceFile file) implements Section {
         if (!file.text().isEmpty()) {
             return lines(1, file.text().size(), true);
         }
-        return "<p class=\"quiet\">The source file was not found near its classes.</p>" + new Notes("", file.unreached()
+        return "<p class=\"quiet\">The source file could not be located.</p>" + new Notes("", file.unreached()
                 .stream().map(block -> block.method() + " never ran at line " + block.firstLine()).toList()).body();
     }
 

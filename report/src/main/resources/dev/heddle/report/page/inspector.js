@@ -128,7 +128,7 @@ class Inspector {
       });
     }
     if (step.suspended) {
-      html("p", null, step.preemptedAt ? `The code is preempted at ${step.preemptedAt}, and others run.`
+      html("p", null, step.preemptedAt ? `The code is preempted at ${step.preemptedAt}, and other threads run.`
         : "The code waits.", card);
     }
     const sent = (step.sent || []).map(id => this.execution.messages[id]);
@@ -147,7 +147,7 @@ class Inspector {
     if (step.cuts) { html("p", "fault", "Cut: " + step.cuts.join(", "), card); }
     if (step.byRule && !this.execution.timed) {
       html("p", "quiet",
-        "This step follows automatically: the faults have stopped, and everything is delivered in order.", card);
+        "This step is part of the recovery phase: faults have stopped, and everything is delivered in order.", card);
     }
     return card;
   }

@@ -103,7 +103,7 @@ function headline(execution) {
 function cause(execution) {
   if (execution.difference) { return `It first goes wrong at step ${execution.cause}`; }
   const nodes = execution.violation?.nodes.join(", ") || "any node";
-  return execution.violation?.stuckSince ? `The last change of ${nodes} is at step ${execution.cause}`
+  return execution.violation?.stuckSince ? `The last change to ${nodes} is at step ${execution.cause}`
     : `Violated at step ${execution.cause}`;
 }
 

@@ -128,14 +128,14 @@ class CommandsTest {
             cut n1           | expected the form
             recover n1       | 'recover n1' is not possible here: n1 is up
             deliver n2 -> n1 Count{1} #1 | is not possible here: n2 has sent nothing to n1 so far
-            until Cuont      | no step from here to the end matches 'Cuont'; still after step 4; there is \
+            until Cuont      | no later step matches 'Cuont'; still after step 4; there is \
             no message, timer or task of kind 'Cuont' yet; did you mean Count? (known: tick, Count, note)
             until n1.cuont=1 | n1 has no field 'cuont'; did you mean count?
             until n7.count=1 | unknown node 'n7' in 'n7.count' (known: n1, n2, n3)
             until foo bar    | cannot stop at 'foo bar'; specify a kind
             until crash n7   | there is no node 'n7' (known: n1, n2, n3)
             break n1         | 'n1' is a node; use one of its fields (n1.FIELD), or an event (crash n1)
-            back Cuont       | no step before this one matches 'Cuont'; still after step 4; there is no message
+            back Cuont       | no earlier step matches 'Cuont'; still after step 4; there is no message
             save /dev/null/x | cannot write '/dev/null/x' ('/dev/null' is not a directory); choose another name
             save             | missing argument; usage: save FILE
             delete 3         | there is no breakpoint 3
@@ -155,7 +155,7 @@ class CommandsTest {
 
     @Test
     void atTheBeginningThereIsNothingToExplain() {
-        assertTrue(debugger.refused("why").contains("there is no step yet"));
+        assertTrue(debugger.refused("why").contains("no step has run yet"));
     }
 
     @Test
@@ -174,7 +174,7 @@ class CommandsTest {
     @Test
     void aConditionThatHoldsAlreadyIsNotMetAgain() {
         debugger.say("goto 5");
-        assertTrue(debugger.refused("until n2.count=1").contains("no step from here"));
+        assertTrue(debugger.refused("until n2.count=1").contains("no later step"));
     }
 
     @Test
@@ -218,7 +218,7 @@ class CommandsTest {
         String first = broken.say("run");
         assertTrue(first.endsWith("below violated by n3: a count of 2\n  n3 up count=2 notes=0"), first);
         assertTrue(broken.say("back", "step").endsWith("below violated by n3: a count of 2"));
-        assertEquals("this is the end (below violated); 'back' returns to the step before,"
+        assertEquals("the execution has ended (below violated); 'back' returns to the previous step,"
                 + " and 'pending' lists other events", broken.refused("step"));
     }
 
@@ -249,13 +249,13 @@ class CommandsTest {
     @Test
     void editReportsItsEffectOnLaterEvents() {
         assertTrue(debugger.say("goto 4", "drop 1").endsWith("the rest of the schedule: 1 of 4 events still happens,"
-                + " 3 cannot, first 'deliver n1 -> n2 Count{1} #1'; at its end, after step 6, no violation"));
+                + " 3 cannot, starting with 'deliver n1 -> n2 Count{1} #1'; at the end, after step 6, no violation"));
         assertEquals("4 events removed", debugger.say("forget"));
     }
 
     @Test
     void fairRunsARecoveryPhase() {
-        assertTrue(debugger.say("goto 6", "fair").contains("2 steps followed automatically"), debugger.say("where"));
+        assertTrue(debugger.say("goto 6", "fair").contains("2 steps ran automatically"), debugger.say("where"));
         assertTrue(debugger.say("back 2", "step").contains("deliver n2 -> n3 Count{2} #1  (automatic)"));
     }
 
@@ -319,8 +319,8 @@ class CommandsTest {
         assertTrue(mail.say("pending").endsWith("""
                 mailboxes and tasks
                    2  deliver c1 -> n1 Count{1} #1
-                   3  deliver c1 -> n1 Count{3} #1  (waits: behind other work)"""), mail.say("pending"));
-        assertTrue(mail.refused("3").contains("is not possible now: behind other work"));
+                   3  deliver c1 -> n1 Count{3} #1  (waits: queued behind other tasks)"""), mail.say("pending"));
+        assertTrue(mail.refused("3").contains("is not possible now: queued behind other tasks"));
         assertTrue(mail.say("2").contains("n1 count: 0 -> 1"));
     }
 }

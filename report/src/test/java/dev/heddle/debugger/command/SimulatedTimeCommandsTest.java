@@ -31,7 +31,7 @@ class SimulatedTimeCommandsTest {
     void aTimeCanBeReached() {
         assertTrue(debugger.say("until 0.12s").contains("at 0.12s crash n2"));
         assertTrue(debugger.say("back 0.1s").contains("at 0.1s fire"), debugger.say("where"));
-        assertTrue(debugger.refused("until 9s").contains("no step from here to the end matches '9s'"));
+        assertTrue(debugger.refused("until 9s").contains("no later step matches '9s'"));
         assertTrue(debugger.refused("until 1..2s").contains("matches '1..2s'"));
     }
 
@@ -57,7 +57,7 @@ class SimulatedTimeCommandsTest {
     void messagesCannotBeDeliveredEarly() {
         debugger.say("until 0.1s");
         assertTrue(debugger.refused("1").contains("happen when they are due; change that with"));
-        assertTrue(debugger.refused("at 0.01s crash n1").contains("it is 0.1s already"));
+        assertTrue(debugger.refused("at 0.01s crash n1").contains("the time is already 0.1s"));
     }
 
     @Test

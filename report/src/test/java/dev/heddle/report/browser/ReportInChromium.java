@@ -222,7 +222,7 @@ class ReportInChromium extends CourierReports {
         SpaceTime diagram =
                 Courier.of(3).recorded(NetworkKind.FIFO, EXPLANATION.subList(0, 12), new Violated(violation, true));
         opened(1400, 900, RecordedExecution.of("minimized", diagram, Explanation.NONE, file -> List.of()));
-        assertEquals("The last change of n2 is at step 11: n2 gets Parcel{red} from n1.", page.text("#first"));
+        assertEquals("The last change to n2 is at step 11: n2 gets Parcel{red} from n1.", page.text("#first"));
         assertEquals("11 / 12", position());
         assertEquals("last change", page.text(".row.selected .badge.broken"));
         assertEquals("Nothing after this step changes n2", page.text(".card.broken h3"));

@@ -15,7 +15,7 @@ class ChangeWordsTest {
             [] | [job] | adds job to x
             [a, b{c, d}] | [a] | removes b{c, d} from x
             [a, b] | [b, a] | reorders x
-            [n1 Up, n2 Up] | [n1 Up, n2 Leaving] | replaces n2 Up by n2 Leaving in x
+            [n1 Up, n2 Up] | [n1 Up, n2 Leaving] | replaces n2 Up with n2 Leaving in x
             """)
     void namesOnlyWhatDiffers(String before, String after, String words) {
         assertEquals(words,

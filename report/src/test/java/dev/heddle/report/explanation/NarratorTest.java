@@ -150,7 +150,7 @@ class NarratorTest {
     void passesWithoutAPreemption() {
         Explanation explanation = explanation(new Racy(), LOST_UPDATE);
         assertTells(explanation, "4\\. n1 gets add.*preempted.*Racy.java:7", "5\\. .*count from 0 to 1",
-                "6\\. n1 goes on");
+                "6\\. n1 resumes");
         assertPassesIf("n1 is not preempted at Racy.java:7", explanation);
     }
 
@@ -187,7 +187,7 @@ class NarratorTest {
     @Test
     void saysIfNoPassingExecutionIsFound() {
         Explanation explanation = explanation(Relay.of(2, 0), "boot n1");
-        assertTells(explanation, "No passing execution was found.*\\z");
+        assertTells(explanation, "No similar passing execution was found.*\\z");
         assertEquals(List.of(), explanation.passing());
     }
 
@@ -232,7 +232,7 @@ class NarratorTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             at 1s crash n1 with power loss | step 3.*the power stays on
-            at 1s pause n1 8s              | step 3 is milder
+            at 1s pause n1 8s              | step 3 has a less severe fault
             at 1s crash n1                 | step 3 happens 1ms later
             """)
     void passesIfAFaultIsChanged(String fault, String condition) {

@@ -51,7 +51,7 @@ public record CaseResult(TestStatus status, String message, List<String> details
     }
 
     static List<String> replaying(String command) {
-        return List.of("replay it alone:", "  " + command);
+        return List.of("to replay only this schedule:", "  " + command);
     }
 
     /** Shortens a long stack trace to its first and last lines. */

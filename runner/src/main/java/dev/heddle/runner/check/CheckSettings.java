@@ -81,7 +81,7 @@ public final class CheckSettings implements Fuzzer {
      */
     public List<TestCase> cases(
             ScenarioName scenario, Class<?> caller, CallingTest test, UnaryOperator<String> properties) {
-        SimulatedJvm.requireOutside("searches a scenario", "simulations cannot be nested, so run it as a plain test");
+        SimulatedJvm.requireOutside("runs a scenario", "simulations cannot be nested, so run it as a plain test");
         LoadedScenario loaded = new LoadedScenario(scenario.id(), caller);
         SettingValues ofBuild = BuildProperties.ofThisJvm(properties);
         boolean foreign = ofBuild.find(Settings.SCHEDULE).filter(file -> !isOwn(file, scenario, caller)).isPresent();

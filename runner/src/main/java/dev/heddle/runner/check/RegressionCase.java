@@ -20,7 +20,7 @@ record RegressionCase(String name, Path file, ScenarioName scenario, LoadedScena
         Header header = schedule.header();
         if (!scenario.isNamedBy(header.target())) {
             throw new UsageException(file + " belongs to " + header.target() + ", but this test checks " + scenario.id()
-                    + "; specify a schedule of this scenario, or correct the schedule's target");
+                    + "; specify a schedule for this scenario, or correct the schedule's target");
         }
         try (TestLog log = new TestLog(test.method(), "loading the scenario")) {
             test.announce(name + ": ", loaded.judge(source -> {

@@ -74,7 +74,7 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
             String output = failing.verification().output();
             return CaseResult.failed(what,
                     output.isEmpty() ? NOT_DETERMINISTIC : List.of("This failure could not be replayed: " + output),
-                    List.of("the schedule: " + failing.schedule()));
+                    List.of("schedule: " + failing.schedule()));
         }
         what.add("  " + length(failing));
         List<String> nextSteps = new ArrayList<>(keeping(failing));
@@ -85,7 +85,7 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
     private static String length(ScenarioFailure failing) {
         if (failing.shortened()) {
             Minimized minimized = failing.minimized().minimized();
-            return "minimized to " + minimized.execution().schedule().length() + ": from "
+            return "minimized to " + minimized.execution().schedule().length() + " from "
                     + failing.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "")
                     + failing.minimized().earlyEnd();
         }
@@ -115,10 +115,10 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
         } else if (keep) {
             Files.createDirectories(regressions);
             WholeFile.write(place.file(), Files.readAllBytes(file));
-            return List.of("kept as " + place.file() + ": commit it, so that each build replays it first");
+            return List.of("saved as " + place.file() + ": commit it so that every build replays it");
         }
         String directory = Files.isDirectory(regressions) ? "" : "mkdir -p " + regressions + " && ";
-        return List.of("keep it, so that each build replays it first:",
+        return List.of("to replay it in every build, save it as a regression schedule:",
                 "  " + directory + "cp -i " + file + " " + place.file());
     }
 }

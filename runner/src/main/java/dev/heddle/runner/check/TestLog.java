@@ -23,7 +23,7 @@ public final class TestLog extends StatusLog implements RunListener {
         super(line -> print(test + ": " + line), DELAY, INTERVAL);
         this.test = test;
         begins(work);
-        onShutdown = new Thread(() -> print(test + ": interrupted, so there is no result; run it again"));
+        onShutdown = new Thread(() -> print(test + ": interrupted before completion; run it again"));
         Runtime.getRuntime().addShutdownHook(onShutdown);
     }
 

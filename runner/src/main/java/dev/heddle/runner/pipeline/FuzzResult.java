@@ -82,7 +82,7 @@ public record FuzzResult(
     private static UsageException mistake(ScenarioFailure failing) {
         String schedule = failing.schedule() == null
                 ? ""
-                : "; the schedule so far is " + failing.schedule().toString().replace('\\', '/');
+                : "; the partial schedule is " + failing.schedule().toString().replace('\\', '/');
         return new UsageException(failing.error().getMessage() + schedule, failing.error());
     }
 

@@ -42,7 +42,7 @@ public record ScenarioSummary(FuzzResult result) {
     /** Returns the terminal line that points the user to the saved page. */
     public String pointer(Path page) {
         ReachedCode code = result.search().code();
-        return (code.sources().isEmpty() ? "what was covered" : code.summary()) + ": see "
+        return (code.sources().isEmpty() ? "coverage" : code.summary()) + ": see "
                 + page.toString().replace('\\', '/');
     }
 
@@ -57,7 +57,7 @@ public record ScenarioSummary(FuzzResult result) {
                 + String.format(Locale.ROOT, " in %.1f s", tally.nanos() / 1e9);
         boolean passed = result.exit() == ExitCode.OK;
         String headline = !result.failures().isEmpty() ? Quantity.of(result.failures().size(), "kind") + " of failure"
-                : passed ? "No violation" : "Too little was checked";
+                : passed ? "No violation" : "Insufficient coverage";
         return new SummaryPage.Heading(subject, headline, passed);
     }
 
@@ -81,7 +81,7 @@ public record ScenarioSummary(FuzzResult result) {
                         counts(Remark.Topic.FAULT, faults)));
         if (!sources.isEmpty() && tally.executions() > 0) {
             sections.add(new Section.Notes("Search length", List.of(result.search().code().growing()
-                    ? "Late executions may still have reached new code: search for longer."
+                    ? "Coverage may still be growing; run a longer search."
                     : "The second half of the executions reached no new code.")));
         }
         sources.forEach(file -> sections.add(new SourceListing(file)));
@@ -107,7 +107,7 @@ public record ScenarioSummary(FuzzResult result) {
                 put(files, other.file(), describe(name, other.execution().schedule(), Verification.NONE));
             }
         }
-        return new Section.Links("Schedules of execution " + Quantity.of(failure.find().execution()), files);
+        return new Section.Links("Schedules for execution " + Quantity.of(failure.find().execution()), files);
     }
 
     private static void put(Map<String, String> files, Path file, String description) {

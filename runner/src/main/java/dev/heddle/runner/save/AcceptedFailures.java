@@ -143,7 +143,7 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
                 }
             }
             if (updated.isEmpty() && !Files.exists(file)) {
-                return "there is no failure to accept, so " + file + " was not written";
+                return "there are no failures to accept, so " + file + " was not written";
             }
             StringBuilder text = new StringBuilder(HEADING);
             updated.forEach((name, entry) -> text.append("\n").append(name).append("\n").append(entry.text()));

@@ -32,7 +32,7 @@ public record SearchPlan(SortedMap<String, String> values) {
         values.forEach((name, value) -> {
             String there = other.apply(name, value);
             if (!there.equals(value)) {
-                throw new UsageException("the processes of a search must have the same settings, but " + name + " is "
+                throw new UsageException("all processes in a search must use the same settings, but " + name + " is "
                         + shown(value) + " here and " + shown(there) + " in another one; use the same command and jars"
                         + " everywhere");
             }

@@ -29,7 +29,7 @@ public final class Choices {
         int index = name.isEmpty() ? 0 : known.indexOf(Nearest.checked("strategy", name, known));
         if (index > 0 && timing.simulated()) {
             throw new UsageException("the strategy '" + name + "' has no effect in simulated time, where latencies"
-                    + " order the messages; use the timing 'asynchronous', or the strategy '" + known.get(0) + "'");
+                    + " decide message order; use the timing 'asynchronous', or the strategy '" + known.get(0) + "'");
         }
         return Strategies.all().get(index);
     }

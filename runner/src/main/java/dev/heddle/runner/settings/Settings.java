@@ -59,7 +59,7 @@ public final class Settings {
 
     public static final Setting<Model> TIMING = add("timing", new Role(SCENARIOS, TARGET),
             choice("timing", Model.values(), Model::id),
-            "In asynchronous time, messages take any time and timers fire at any time; in simulated time,"
+            "In asynchronous time, message delays are unbounded and timers can fire at any time; in simulated time,"
                     + " messages have latencies and timers fire when due. Default: the scenario's, usually simulated.");
 
     public static final Setting<Latency> LATENCY = add("latency", new Role(SCENARIOS, TARGET),
@@ -102,11 +102,11 @@ public final class Settings {
 
     public static final Setting<List<String>> INVARIANTS = add("invariants", new Role(SCENARIOS, CHECKS),
             names("ID", REPEATED),
-            "The only invariants to check. Default: all, or as recorded in a schedule.");
+            "Check only these invariants. Default: all, or as recorded in a schedule.");
 
     public static final Setting<List<String>> SKIP_INVARIANTS = add("skipInvariants", new Role(SCENARIOS, CHECKS),
             names("ID", REPEATED),
-            "The invariants not to check. Default: none, or as recorded in a schedule.");
+            "The invariants to skip. Default: none, or as recorded in a schedule.");
 
     public static final Setting<Long> SEED = add("seed", new Role(BOTH, SEARCH),
             number(Long.MIN_VALUE),
@@ -160,7 +160,7 @@ public final class Settings {
                     + " regression directory.");
 
     public static final Setting<Boolean> WRITE_ACCEPTED = add("writeAccepted", new Role(BOTH, PROCESS), FLAG,
-            "Add the flaky tests and the violations of this run to the list of accepted failures.");
+            "Add this run's flaky tests and violations to the list of accepted failures.");
 
     public static final Setting<Boolean> ACCEPT_UNSUPPORTED = add(
             "acceptUnsupported", new Role(EXISTING_TESTS, PROCESS),
@@ -169,7 +169,7 @@ public final class Settings {
 
     public static final Setting<Long> HANG_AFTER = add("hangAfter", new Role(BOTH, JVM),
             DURATION,
-            "The CPU time after which a handler counts as hanging. Default: 10s, and ten times that when"
+            "The CPU time after which a handler is considered hung. Default: 10s, and ten times that when"
                     + " replaying a violation.");
 
     public static final Setting<List<String>> ALLOW_NATIVE = add("allowNative", new Role(BOTH, JVM),

@@ -65,7 +65,7 @@ final class NormalResults {
                                 "It passes without Heddle, so the difference is probably caused by Heddle.");
                     }
                     return results.containsKey(NormalRun.BUSY) && isBusyAlone(verdict, run, limit)
-                            ? noting(verdict, "It passes without Heddle, but a thread keeps computing there.")
+                            ? noting(verdict, "It passes without Heddle, but leaves a busy thread running.")
                             : rejected(verdict, run);
                 });
     }
@@ -128,7 +128,7 @@ final class NormalResults {
                 verdicts.stream().filter(verdict -> !(hasTests && isAccepted(verdict) && isFixture(verdict))).toList();
         return revised(tests, NormalResults::isAccepted,
                 rejected -> runs.run(hasTests ? rejected : selected, "because it is unsupported; that result"
-                        + " counts", LIMIT_IF_COUNTED),
+                        + " will be reported", LIMIT_IF_COUNTED),
                 NormalResults::counted);
     }
 

@@ -56,8 +56,8 @@ public record SuiteOptions(
     public static Schedule read(String file) {
         Schedule schedule = ScheduleFile.read(file).schedule();
         if (!TestSource.names(schedule.header().target())) {
-            throw new UsageException(file + " is a schedule of the scenario " + schedule.header().target()
-                    + ", not of a test; run it with the replay command");
+            throw new UsageException(file + " is a schedule for the scenario " + schedule.header().target()
+                    + ", not for a test; run it with the replay command");
         }
         return schedule;
     }

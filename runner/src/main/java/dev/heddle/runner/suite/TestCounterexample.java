@@ -77,7 +77,7 @@ final class TestCounterexample implements Counterexample {
             }
         });
         if (!inTime) {
-            remarks.add("There was no time to minimize and explain this schedule.");
+            remarks.add("Time ran out before this schedule could be minimized and explained.");
             if (examples.passing == null && files.options().accepts(tally) && !executor.isStopped()) {
                 // A failure is accepted only if the test can also pass, so look for a pass even after the time limit.
                 lookForPass();
@@ -143,7 +143,7 @@ final class TestCounterexample implements Counterexample {
     @Override
     public void explain() {
         if (minimized && !executor.beforeDeadline(() -> narrate(shortest.trial()))) {
-            remarks.add("There was no time to explain this schedule.");
+            remarks.add("Time ran out before this schedule could be explained.");
         }
     }
 

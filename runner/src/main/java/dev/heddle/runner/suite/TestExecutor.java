@@ -50,7 +50,8 @@ final class TestExecutor implements AutoCloseable {
     private static final RunOptions OPTIONS = RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(Long.MAX_VALUE);
 
     private static final String MORE_TIME =
-            "end the loop; if the test only needs more time, start the JVM with -D" + Watchdog.PROPERTY + "=60s";
+            "make sure the loop terminates; if the test just needs more time, start the JVM with -D"
+                    + Watchdog.PROPERTY + "=60s";
 
     private static final double HURRIED = 1.0 / 3;
 
@@ -229,7 +230,7 @@ final class TestExecutor implements AutoCloseable {
     private List<Watchdog.Progress> measures(Opened own, long seed) {
         double patience = hurried ? HURRIED : TestProgram.patience(seed);
         Watchdog.Limit ofStep =
-                Watchdog.Limit.ofStep("the test has been computing continuously", MORE_TIME).times(patience);
+                Watchdog.Limit.ofStep("the test has been running without blocking", MORE_TIME).times(patience);
         Watchdog.Limit ofTest = Watchdog.Limit.ofManySteps("the test has kept a core busy", MORE_TIME).times(patience);
         return List.of(new Watchdog.Progress(own.coordinator::heartbeat, step -> ofStep, false),
                 new Watchdog.Progress(() -> own.program.progress().count() + 1, test -> ofTest, true));

@@ -115,7 +115,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         // Without commands, a property may still check the actors' initial state.
         boolean idle = isIdle() && (properties().isEmpty() || target.workload() != Workload.NONE);
         return when(idle || decisive.stream().allMatch(this::wasNeverTried), NOTHING + String.join("; ", gaps())
-                + (idle ? "; send commands with clientsSend, and let the executions deliver them" : ""));
+                + (idle ? "; send commands with clientsSend, and run long enough to deliver them" : ""));
     }
 
     private Optional<String> undecidedProperty() {
@@ -150,8 +150,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     /** Returns the reason why a property was left undecided, and the remedy. */
     private String obstacle(Invariant property) {
         return remarksOn(property, Topic.OBSTACLE).findFirst().orElse(property.appliesToEachExecution()
-                ? "an actor that it reads was in a handler most of the time; end that wait"
-                : "they reached a limit; " + AT_LIMIT);
+                ? "an actor that it reads was in a handler most of the time; avoid blocking in that handler"
+                : "those executions reached a limit; " + AT_LIMIT);
     }
 
     private boolean isSeldomChecked(Invariant invariant) {

@@ -108,7 +108,7 @@ class SuiteRunTest {
     void aLivelockFailsAndItsThreadEnds() {
         Map<String, TestVerdict> verdicts = test("Endless", 2, RunControl.NONE);
         assertOutcome(Kind.FAILED, verdicts.get("computesForever"));
-        assertSays("livelock: the test has been computing continuously", verdicts.get("computesForever"));
+        assertSays("livelock: the test has been running without blocking", verdicts.get("computesForever"));
         assertSays("Endless.java:", verdicts.get("computesForever"));
         assertOutcome(Kind.FAILED, verdicts.get("napsForever"));
         assertSays("livelock: the test has kept a core busy", verdicts.get("napsForever"));
@@ -189,6 +189,6 @@ class SuiteRunTest {
         TestVerdict verdict = test("Background", 1, RunControl.NONE).get("leavesALoopBehind");
 
         assertOutcome(Kind.FAILED, verdict);
-        assertSays("a thread keeps computing there", verdict);
+        assertSays("leaves a busy thread running", verdict);
     }
 }

@@ -303,7 +303,7 @@ class WholeBuildTest {
         TestVerdict verdict = new ClassVerdicts(test, new FailureFiles(options, notes::add), () -> false, expiredNanos)
                 .of(search, executor()).verdicts().get(0);
         assertEquals(Kind.KNOWN, verdict.outcome());
-        assertTrue(verdict.details().contains("There was no time to minimize and explain this schedule."));
+        assertTrue(verdict.details().contains("Time ran out before this schedule could be minimized and explained."));
     }
 
     @Test

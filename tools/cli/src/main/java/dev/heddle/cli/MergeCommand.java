@@ -42,7 +42,7 @@ final class MergeCommand extends Subcommand {
     private String out = "runs";
 
     @Option(names = "--partial", hidden = true,
-            description = "Evaluate the modules of one shard, without the other shards.")
+            description = "Merge the module results for a single shard.")
     private boolean partial;
 
     MergeCommand() {
@@ -93,7 +93,7 @@ final class MergeCommand extends Subcommand {
             files.stream().filter(file -> !file.equals(directory) && Files.isSymbolicLink(file)).findFirst()
                     .ifPresent(link -> {
                         throw new UsageException(
-                                link + " is a symbolic link, which Heddle results never contain; remove it");
+                                link + " is a symbolic link, which is not allowed in Heddle results; remove it");
                     });
             return files.stream().filter(file -> ShardResult.isName(String.valueOf(file.getFileName()))).toList();
         } catch (IOException e) {

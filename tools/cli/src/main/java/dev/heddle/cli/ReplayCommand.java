@@ -54,7 +54,7 @@ final class ReplayCommand extends Subcommand {
     private String trace;
 
     @Option(names = {"--no-explanation", "--no-story"},
-            description = "Do not explain a violation, which needs extra replays.")
+            description = "Skip the explanation, which requires extra replays.")
     private boolean noExplanation;
 
     @Option(names = "--verifying", hidden = true, description = "Report a replay that exceeds a limit as an error.")

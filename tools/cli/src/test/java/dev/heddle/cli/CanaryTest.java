@@ -145,7 +145,7 @@ class CanaryTest {
                     run.toString());
             assertTrue(told.contains("dev.heddle.canary.Hooked.trip(Hooked.java:"), run.toString());
         }
-        assertEquals(running, told.contains("the schedule so far is " + out), run.toString());
+        assertEquals(running, told.contains("the partial schedule is " + out), run.toString());
     }
 
     @Test

@@ -64,7 +64,7 @@ class MergeCommandTest {
     @Test
     void missingShardIsAnErrorUnlessTheOthersFoundSomething() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "2/2");
-        assertRefused("the results of 1/2 are missing or incomplete, and the others found nothing");
+        assertRefused("the results of 1/2 are missing or incomplete, and the other shards found no failures");
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
         assertEquals(10L, merge().json().get("executions"));
     }

@@ -193,7 +193,7 @@ class MinimizeCommandTest {
         Path unverified = out.resolve("toy-greedy-45-7/unrepeatable-minimized.schedule");
         assertTrue(run.out().contains(unverified + " n1 ran out of memory"), run.out());
         assertTrue(run.out().contains("DOES NOT REPRODUCE: in a strict replay of the minimized schedule"), run.out());
-        assertFalse(run.out().contains("did not show the violation"), run.out());
+        assertFalse(run.out().contains("did not reproduce the violation"), run.out());
         assertTrue(Files.exists(unverified));
     }
 

@@ -61,7 +61,7 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
             try {
                 Files.delete(file.toPath());
             } catch (IOException e) {
-                throw new GradleException("cannot delete " + file + ", a result of an earlier run", e);
+                throw new GradleException("cannot delete " + file + ", left over from an earlier run", e);
             }
         }
     }

@@ -106,7 +106,7 @@ final class Handshake implements MemberSocketInterceptor {
         byte[] address = (HexFormat.of().formatHex(dialed.getAddress()) + port).getBytes(StandardCharsets.UTF_8);
         byte[] received = exchange(socket, proof(role, own, other, address));
         if (!MessageDigest.isEqual(received, proof(otherRole, other, own, address))) {
-            String remark = "rejected a process on " + socket.getInetAddress().getHostAddress()
+            String remark = "rejected a connection from a process on " + socket.getInetAddress().getHostAddress()
                     + " that does not have the same " + Joining.SECRET;
             if (refused.add(socket.getInetAddress())) {
                 notes.accept(remark);

@@ -137,8 +137,8 @@ public final class HazelcastJoining implements Joining {
         try {
             InetAddress address = InetAddress.getByName(name);
             if (own.startsWith("127.") && !address.isLoopbackAddress()) {
-                throw new UsageException("--join " + host + " needs --bind with the address at which other machines"
-                        + " reach this one, as in --bind 10.0.0.7 or --bind '10.0.0.*'");
+                throw new UsageException("--join " + host + " needs --bind with an address that other machines can"
+                        + " reach, as in --bind 10.0.0.7 or --bind '10.0.0.*'");
             }
             return address.getHostAddress() + host.substring(name.length());
         } catch (UnknownHostException e) {

@@ -149,7 +149,7 @@ public final class SbtTests implements Framework {
             } catch (InterruptedException e) {
                 // After Ctrl-C, sbt's JVM stays alive and would continue the run.
                 result.cancel(true);
-                throw new IllegalStateException("interrupted, so there is no result; run the tests again");
+                throw new IllegalStateException("interrupted before completion; run the tests again");
             }
         }
     }

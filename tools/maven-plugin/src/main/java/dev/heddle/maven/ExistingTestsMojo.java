@@ -262,7 +262,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             ResultJson sum = heddle(new Options("merge").add(shard().isShard() ? List.of("--partial") : List.of())
                     .put("--out", summaryDirectory(goalName()))
                     .add(results().files().stream().map(Path::toString).toList()));
-            getLog().info("all modules: " + sum.text("message") + "; as Markdown in " + sum.text("markdown"));
+            getLog().info("all modules: " + sum.text("message") + "; Markdown summary in " + sum.text("markdown"));
             results().failDeferred(session().getResult(), project());
             all = List.of(sum);
         }

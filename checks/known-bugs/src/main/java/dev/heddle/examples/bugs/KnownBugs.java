@@ -91,7 +91,7 @@ public final class KnownBugs {
                 }
             }
         }
-        return "silent for " + EXECUTIONS + " executions";
+        return "not found in " + EXECUTIONS + " executions";
     }
 
     /** Replays the saved schedule of a cluster scenario against the given Akka version. */

@@ -30,7 +30,7 @@ public final class RestartedProducer extends TypedActor {
     @Override
     Behavior<?> behavior(Setup setup) {
         long delivered = Long.parseLong(
-                setup.option(DELIVERED, "N", "the number of bags delivered before; 2 by default", "2"));
+                setup.option(DELIVERED, "N", "the number of bags already delivered; 2 by default", "2"));
         return Behaviors.<Object>setup(context -> {
             ActorRef<ProducerController.Command<Request>> mill = context.spawn(
                     ProducerController.create(Request.class, "mill", Optional.of(queue(delivered))), "mill");

@@ -44,7 +44,7 @@ public final class BulkheadDeadlock {
             }
             System.out.println("DEFECT: a deadlock after " + finished + " pairs");
         } else {
-            System.out.println("the defect did not show in " + finished + " pairs");
+            System.out.println("the defect did not occur in " + finished + " pairs");
         }
         Runtime.getRuntime().halt(0);
     }

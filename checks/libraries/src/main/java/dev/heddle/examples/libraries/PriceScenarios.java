@@ -24,7 +24,7 @@ public final class PriceScenarios {
     }
 
     private static PriceSource library(Setup setup) {
-        return setup.option("library", "the library behind the prices", PriceSource.CAFFEINE);
+        return setup.option("library", "the library used to look up prices", PriceSource.CAFFEINE);
     }
 
     private static Scenario checked(Scenario scenario, PriceSource library, int shops) {

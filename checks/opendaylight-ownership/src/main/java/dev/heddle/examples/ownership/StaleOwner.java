@@ -27,7 +27,7 @@ public final class StaleOwner {
         ask(second, "register");
         for (int seconds = 0; !ask(second, "owner?").equals(true) || !allAreUp(second); seconds++) {
             if (seconds == OBSERVED_SECONDS) {
-                System.err.println("the cluster has not formed within " + seconds + " s");
+                System.err.println("the cluster did not form within " + seconds + " s");
                 Runtime.getRuntime().halt(1);
             }
             TimeUnit.SECONDS.sleep(1);
@@ -39,7 +39,7 @@ public final class StaleOwner {
         }
         TimeUnit.SECONDS.sleep(1);
         ask(second, "unregister");
-        System.out.println("the second controller gives the device up");
+        System.out.println("the second controller releases the device");
         TimeUnit.SECONDS.sleep(OBSERVED_SECONDS);
         System.out.println("after " + OBSERVED_SECONDS + " s, the cluster has "
                 + Cluster.get(second).state().members().size() + " members, and the second controller "

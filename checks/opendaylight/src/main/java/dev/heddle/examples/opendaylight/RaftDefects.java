@@ -21,7 +21,7 @@ public final class RaftDefects {
                 default -> throw new IllegalArgumentException(
                         "unknown defect '" + defect + "' (known: old-votes, forgotten-vote, unverified-commit)");
             };
-            System.out.println(showed ? "DEFECT: " + defect : "the defect did not show");
+            System.out.println(showed ? "DEFECT: " + defect : "the defect did not occur");
         }
     }
 

@@ -15,7 +15,7 @@ final class DetectorScenario {
 
     Scenario detectors(Setup setup) {
         Patience patience = setup.option("patience",
-                "timeout for a heartbeat: constant, or longer after each wrong suspicion", Patience.FIXED);
+                "heartbeat timeout: fixed, or increased after each false suspicion", Patience.FIXED);
         boolean grudge = setup.bug("grudge", "a node that was suspected once stays suspected forever");
         var nodes = nodes(setup.nodes(), i -> node("n" + i, n -> grudge
                 ? new Grudge(n.name(), n.peers(), patience) : new Detector(n.name(), n.peers(), patience)));

@@ -33,7 +33,7 @@ final class FailoverScenario {
         Remedy remedy = setup.option(
                 "controller", "how reports of dead links survive a crash of the master", Remedy.REMEMBER);
         if (setup.isUdp()) {
-            throw new IllegalArgumentException("failover needs ordered connections; give --network fifo");
+            throw new IllegalArgumentException("failover needs ordered connections; use --network fifo");
         } else if (forgetful && remedy != Remedy.REMEMBER) {
             throw new IllegalArgumentException("the bug forgetful-standby cannot be combined with another controller;"
                     + " remove --target-option controller");

@@ -26,7 +26,7 @@ final class RegisterScenario {
         boolean local = setup.bug("local", "nodes answer from their own copy and update the others later");
         boolean unsynced = setup.bug("no-sync", "nodes acknowledge writes before they are synced");
         if (protocol == RegisterProtocol.SEQUENCER && setup.isUdp()) {
-            throw new IllegalArgumentException("the protocol sequencer needs ordered connections; give --network fifo");
+            throw new IllegalArgumentException("the sequencer protocol needs ordered connections; use --network fifo");
         }
         Scenario register = Scenario
                 .of(nodes(setup.nodes(),

@@ -28,8 +28,8 @@ public final class DistributionOptions {
             names = "--join",
             paramLabel = "HOST",
             split = ",",
-            description = "Share the search with the processes that run the same command on these machines, separated"
-                    + " by commas. 'kubernetes' finds the other pods of a job. All need the same secret in the"
+            description = "Distribute the search across these comma-separated hosts, each running the same command."
+                    + " 'kubernetes' discovers the job's other pods. All hosts need the same secret in the"
                     + " environment variable " + Joining.SECRET + ".")
     private List<String> hosts = new ArrayList<>();
 

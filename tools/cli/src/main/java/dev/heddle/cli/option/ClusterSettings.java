@@ -61,7 +61,7 @@ record ClusterSettings(String text, List<String> notCovered) {
                     + " production value");
         });
         List<String> notCovered = new ArrayList<>(unset(withPlaceholders).toList());
-        includer.missing().forEach(name -> notCovered.add("the include of '" + name + "', which is missing or empty"));
+        includer.missing().forEach(name -> notCovered.add("the missing or empty included file '" + name + "'"));
         String ignored = config.entrySet().stream().map(Map.Entry::getKey)
                 .filter(path -> OF_LIBRARY.matcher(path).matches() && !isAccepted(path))
                 .sorted().collect(Collectors.joining(", "));

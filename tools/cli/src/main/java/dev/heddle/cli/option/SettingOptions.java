@@ -46,7 +46,7 @@ public record SettingOptions(List<Setting<?>> settings) {
         for (Setting<?> setting : Settings.about(Setting.Topic.JVM)) {
             if (environment.containsKey(setting.variable())) {
                 warnings.add(setting.variable() + " has no effect on the command line; put -D" + setting.property()
-                        + " into HEDDLE_JAVA_OPTIONS");
+                        + " in HEDDLE_JAVA_OPTIONS");
             }
         }
         for (Setting<?> setting : settings) {

@@ -82,7 +82,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             case ExitCode.INTERRUPTED -> "interrupted";
             case ExitCode.USAGE -> errors().get(0);
             case ExitCode.UNSUPPORTED -> result.primary().orElseThrow().rejection();
-            case ExitCode.DIVERGED -> "a strict replay in a fresh JVM did not show the violation";
+            case ExitCode.DIVERGED -> "a strict replay in a fresh JVM did not reproduce the violation";
             default -> null;
         };
     }
@@ -153,7 +153,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         if (!result.options().keepGoing() && !result.failures().isEmpty()) {
             return result.failures().stream().map(failing -> failing.find().cause())
                     .filter(cause -> !cause.isEmpty() && !result.plan().listed().isEmpty())
-                    .map(cause -> "its signature is not among the accepted ones: " + cause).toList();
+                    .map(cause -> "its signature is not in the list of accepted failures: " + cause).toList();
         }
         List<String> lines = new ArrayList<>(
                 counts.isEmpty() ? List.of() : List.of("executions  failure signature"));
@@ -202,8 +202,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             case DIVERGED -> lines.add("  DOES NOT REPRODUCE: a strict replay in a fresh JVM diverged, so the target"
                     + " is not deterministic:");
             case UNSUPPORTED ->
-                lines.add("  DOES NOT REPRODUCE: in a strict replay in a fresh JVM the target did something"
-                        + " that cannot be controlled:");
+                lines.add("  DOES NOT REPRODUCE: in a strict replay in a fresh JVM, the target performed an"
+                        + " operation that cannot be controlled:");
             default -> {}
         }
         failing.verification().output().lines().forEach(line -> lines.add("    " + line));

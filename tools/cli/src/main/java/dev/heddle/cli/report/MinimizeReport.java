@@ -20,10 +20,10 @@ public record MinimizeReport(MinimizedFailure result) {
         }
         return switch (result.verification().status()) {
             case NONE, CONFIRMED -> null;
-            case DIVERGED -> "a strict replay of the minimized schedule in a fresh JVM did not show the violation";
+            case DIVERGED -> "a strict replay of the minimized schedule in a fresh JVM did not reproduce the violation";
             case UNSUPPORTED ->
-                "in a strict replay of the minimized schedule in a fresh JVM the target did something that"
-                        + " cannot be controlled";
+                "in a strict replay of the minimized schedule in a fresh JVM, the target performed an"
+                        + " operation that cannot be controlled";
         };
     }
 
@@ -63,7 +63,7 @@ public record MinimizeReport(MinimizedFailure result) {
         List<String> lines = new ArrayList<>();
         if (result.minimized() == null) {
             lines.add("not minimized: " + message()
-                    + (result.schedule() == null ? "" : "; the best so far is " + FuzzReport.text(result.schedule())));
+                    + (result.schedule() == null ? "" : "; shortest so far: " + FuzzReport.text(result.schedule())));
             if (result.refusal().uncontrolled() != null) {
                 result.refusal().uncontrolled().stack().forEach(line -> lines.add("  " + line));
             }
@@ -89,8 +89,8 @@ public record MinimizeReport(MinimizedFailure result) {
                 ? ""
                 : ", " + small.header().nodes() + " of " + Quantity.of(start.header().nodes(), "node");
         return String.format(Locale.ROOT,
-                "minimized to %s%s: from %,d, %s in %.1f s%s%s%s",
-                small.length(), nodes, start.events().size(),
+                "minimized to %s (from %,d)%s, %s in %.1f s%s%s%s",
+                small.length(), start.events().size(), nodes,
                 Quantity.of(minimized.replays(), "replay"), minimized.nanos() / 1e9, result.earlyEnd(),
                 minimized.oneMinimal() ? ", 1-minimal" : "",
                 Boolean.TRUE.equals(result.verification().confirmed())

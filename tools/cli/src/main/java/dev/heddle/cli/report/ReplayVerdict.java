@@ -48,7 +48,7 @@ public record ReplayVerdict(
             Verdict verdict = result.verdict();
             String reason = verdict.passed() ? "" : "; but " + verdict.reason();
             return expected.isEmpty()
-                    ? of(source, result, verdict.exit(), "no violation, and none is recorded" + reason)
+                    ? of(source, result, verdict.exit(), "no violation, and none was expected" + reason)
                     : of(source, result, ExitCode.NOT_REPRODUCED,
                             "the recorded violation (" + expected + ") did not occur" + reason);
         }
@@ -131,8 +131,8 @@ public record ReplayVerdict(
         lines.addAll(result.otherServers());
         if (result.outcome() instanceof Outcome.Diverged d) {
             lines.addAll(new DivergenceReport(source, d.divergence()).lines());
-            lines.add("  if the schedule was edited, that is the likely cause: an event needs the earlier events that"
-                    + " lead to it");
+            lines.add("  if the schedule was edited, that is the likely cause: events depend on the earlier events that"
+                    + " cause them");
             lines.add("    undo the edit, replace the event with a pending one, or skip impossible events with"
                     + " --lenient");
             lines.addAll(suspects("other possible causes"));

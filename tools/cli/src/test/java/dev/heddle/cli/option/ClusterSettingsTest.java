@@ -73,7 +73,7 @@ class ClusterSettingsTest {
                 """, true);
         assertTrue(settings.text().contains("pekko.cluster.roles=[\"shop\"]"), settings.text());
         assertEquals(List.of("pekko.cluster.min-nr-of-members uses NOT_SET, which is not set",
-                "the include of 'elsewhere.conf', which is missing or empty",
+                "the missing or empty included file 'elsewhere.conf'",
                 "the settings pekko.coordination.lease.kubernetes.api-token-path,"
                         + " pekko.http.server.preview.enable-http2, pekko.remote.artery.canonical.hostname"),
                 settings.notCovered());
