@@ -10,7 +10,6 @@ import java.util.Optional;
 /** A line-by-line comparison of two recordings. */
 public final class TraceComparison {
     private static final int CONTEXT = 5;
-    private static final int LOOKAHEAD = 40;
 
     /**
      * The first difference between two recordings.
@@ -20,16 +19,14 @@ public final class TraceComparison {
      * @param context the matching lines before the difference
      * @param first the line of the first recording, or null if the recording has ended
      * @param second the line of the second recording, or null if the recording has ended
-     * @param suspects likely causes, most likely first
      */
-    public record Difference(
-            String execution, long line, List<String> context, String first, String second, List<String> suspects) {
+    public record Difference(String execution, long line, List<String> context, String first, String second) {
         /**
          * Returns a copy that shows the given error in place of the missing line if the second recording ended early.
          * The error may be null.
          */
         public Difference endedBy(String error) {
-            return new Difference(execution, line, context, first, second == null ? error : second, suspects);
+            return new Difference(execution, line, context, first, second == null ? error : second);
         }
     }
 
@@ -49,8 +46,7 @@ public final class TraceComparison {
                 return Optional.empty();
             }
             if (first == null || !first.equals(second)) {
-                List<String> suspects = Suspects.of(first, second, rest(a), rest(b));
-                return Optional.of(new Difference(execution, equal + 1, List.copyOf(context), first, second, suspects));
+                return Optional.of(new Difference(execution, equal + 1, List.copyOf(context), first, second));
             }
             equal++;
             execution = first.startsWith("execution ") ? first : execution;
@@ -59,9 +55,5 @@ public final class TraceComparison {
                 context.removeFirst();
             }
         }
-    }
-
-    private static List<String> rest(BufferedReader reader) {
-        return reader.lines().limit(LOOKAHEAD).toList();
     }
 }

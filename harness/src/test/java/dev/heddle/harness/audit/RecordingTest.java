@@ -50,7 +50,6 @@ class RecordingTest {
         Optional<Difference> verdict = compare(search(target, OPTIONS), search(target, OPTIONS));
         Difference difference = verdict.orElseThrow();
         assertTrue(difference.first().contains("claim 1"), difference::toString);
-        assertTrue(difference.suspects().contains(Suspects.RANDOM), difference::toString);
     }
 
     @Test

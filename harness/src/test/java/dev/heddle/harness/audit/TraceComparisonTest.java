@@ -1,7 +1,6 @@
 package dev.heddle.harness.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.audit.TraceComparison.Difference;
 import java.io.IOException;
@@ -31,7 +30,6 @@ class TraceComparisonTest {
         assertEquals(List.of("2", "3", "4", "5", "6"), difference.context());
         assertEquals("a", difference.first());
         assertEquals("b", difference.second());
-        assertTrue(!difference.suspects().isEmpty());
     }
 
     @Test

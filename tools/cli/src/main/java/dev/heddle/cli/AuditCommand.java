@@ -132,8 +132,11 @@ final class AuditCommand extends Subcommand {
         d.context().forEach(line -> lines.add("    " + line));
         lines.add("  < " + (d.first() == null ? "(the end)" : d.first()));
         lines.add("  > " + (d.second() == null ? "(the end)" : d.second()));
+        lines.add("  the usual cause is state that outlives an execution; create it in an actor or in the main method");
         lines.add("  suspects:");
-        d.suspects().forEach(suspect -> lines.add("    " + suspect));
+        lines.add("    an object that the scenario method created, such as a random generator, or its identity hash");
+        lines.add("    iteration over a HashMap or HashSet whose keys outlive an execution");
+        lines.add("    a real file, or a clock that Heddle does not control");
         return lines;
     }
 
@@ -144,7 +147,6 @@ final class AuditCommand extends Subcommand {
                 .put("line", d.line())
                 .put("context", d.context())
                 .put("first", d.first())
-                .put("second", d.second())
-                .put("suspects", d.suspects());
+                .put("second", d.second());
     }
 }
