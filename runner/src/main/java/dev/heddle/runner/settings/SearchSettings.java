@@ -59,9 +59,8 @@ public record SearchSettings(SettingValues values) {
 
     /** Returns the header used to open a target for new executions; see {@link #complete}. */
     public Header header(String target, long seed) {
-        return withChecks(Header.of(target, values.get(Settings.NODES), seed)
-                .withNetwork(values.get(Settings.NETWORK)).withBugs(bugs()).withTargetOptions(targetOptions(target))
-                .withTiming(timing(Timing.ASYNCHRONOUS)));
+        return Settings.HEADER.apply(values, withChecks(Header.of(target, values.get(Settings.NODES), seed)
+                .withBugs(bugs()).withTargetOptions(targetOptions(target)).withTiming(timing(Timing.ASYNCHRONOUS))));
     }
 
     /**
@@ -156,7 +155,7 @@ public record SearchSettings(SettingValues values) {
             throw new UsageException(values.spelling(Settings.ROUNDS)
                     + " needs simulated time; remove it, or use the timing 'simulated'");
         }
-        return values.find(Settings.ROUNDS).map(limits::withRounds).orElse(limits);
+        return Settings.LIMITS.apply(values, limits);
     }
 
     private FuzzSettings events(Target target, Header header) {
@@ -172,8 +171,8 @@ public record SearchSettings(SettingValues values) {
             }
             weights.put(move, weight);
         });
-        return new FuzzSettings(target.workload(), target.clients(),
-                values.find(Settings.COMMANDS).orElse(target.preferences().commands()), faults, weights);
+        return Settings.EVENTS.apply(values, new FuzzSettings(
+                target.workload(), target.clients(), target.preferences().commands(), faults, weights));
     }
 
     /** Rejects a weight for a disabled fault. */

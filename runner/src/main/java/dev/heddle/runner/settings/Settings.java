@@ -21,10 +21,13 @@ import static dev.heddle.runner.settings.ValueType.number;
 import static dev.heddle.runner.settings.ValueType.of;
 import static dev.heddle.runner.settings.ValueType.texts;
 
+import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing.Model;
+import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.strategy.Limits;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.settings.Setting.Role;
 import dev.heddle.runner.settings.Setting.Scope;
@@ -33,12 +36,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The table of all settings. Each row defines a command-line option, a system property, an environment
  * variable, a Maven configuration element, a name for {@code Fuzzer.set}, and a row in docs/settings.md.
  */
 public final class Settings {
+    // The options that a row can bind its value to
+    static final Bindings<Header> HEADER = new Bindings<>();
+    static final Bindings<Limits> LIMITS = new Bindings<>();
+    static final Bindings<FuzzSettings> EVENTS = new Bindings<>();
+    static final Bindings<InterleavingPlan> TEST_PLAN = new Bindings<>();
+
     private static final List<Setting<?>> ALL = new ArrayList<>();
 
     public static final Setting<List<String>> BUGS = add("bugs", new Role(SCENARIOS, TARGET),
@@ -55,7 +65,8 @@ public final class Settings {
 
     public static final Setting<NetworkKind> NETWORK = add("network", new Role(SCENARIOS, TARGET),
             choice("network", NetworkKind.values(), NetworkKind::id).withDefault("fifo"),
-            "fifo keeps messages in order, like TCP; udp loses, duplicates and reorders them.");
+            "fifo keeps messages in order, like TCP; udp loses, duplicates and reorders them.",
+            HEADER.bind(Header::withNetwork));
 
     public static final Setting<Model> TIMING = add("timing", new Role(SCENARIOS, TARGET),
             choice("timing", Model.values(), Model::id),
@@ -69,7 +80,8 @@ public final class Settings {
     public static final Setting<StartDate> BEGINS_AT = add("beginsAt", new Role(BOTH, TARGET),
             of("DATE", StartDate::parse),
             "The clock's start time, such as 2028-02-29 or 2028-02-29T23:59:30Z. Default: the"
-                    + " scenario's, or else 2026-01-01.");
+                    + " scenario's, or else 2026-01-01.",
+            TEST_PLAN.bind((plan, date) -> new InterleavingPlan(plan.seed(), date, plan.executions(), plan.nanos())));
 
     public static final Setting<List<String>> FAULTS = add("faults", new Role(SCENARIOS, EXECUTION),
             names("LIST|none|all", LIST),
@@ -82,7 +94,9 @@ public final class Settings {
 
     public static final Setting<Integer> COMMANDS = add("commands", new Role(SCENARIOS, EXECUTION),
             number(0, Integer.MAX_VALUE),
-            "The maximum number of commands in an execution. Default: random for each execution.");
+            "The maximum number of commands in an execution. Default: random for each execution.",
+            EVENTS.bind((events, commands) -> new FuzzSettings(
+                    events.workload(), events.clients(), commands, events.faults(), events.weights())));
 
     public static final Setting<Long> MAX_DELIVERIES = add("maxDeliveries", new Role(SCENARIOS, EXECUTION),
             number(1),
@@ -94,7 +108,8 @@ public final class Settings {
 
     public static final Setting<Integer> ROUNDS = add("rounds", new Role(SCENARIOS, EXECUTION),
             number(1, Integer.MAX_VALUE),
-            "The number of rounds of commands, faults and recovery in an execution. Default: the scenario's.");
+            "The number of rounds of commands, faults and recovery in an execution. Default: the scenario's.",
+            LIMITS.bind(Limits::withRounds));
 
     public static final Setting<String> STRATEGY = add("strategy", new Role(SCENARIOS, EXECUTION),
             of("NAME", text -> text).withDefault("random"),
@@ -181,6 +196,13 @@ public final class Settings {
     private static <T> Setting<T> add(String name, Role role, ValueType<T> type, String help) {
         Setting<T> setting = new Setting<>(name, type, role, help);
         ALL.add(setting);
+        return setting;
+    }
+
+    private static <T> Setting<T> add(
+            String name, Role role, ValueType<T> type, String help, Consumer<Setting<T>> binding) {
+        Setting<T> setting = add(name, role, type, help);
+        binding.accept(setting);
         return setting;
     }
 

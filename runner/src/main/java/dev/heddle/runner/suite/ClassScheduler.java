@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.LocalQueue;
+import dev.heddle.runner.settings.InterleavingPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

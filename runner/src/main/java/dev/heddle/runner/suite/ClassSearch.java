@@ -7,6 +7,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.settings.InterleavingPlan;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -10,6 +10,7 @@ import dev.heddle.runner.check.TestLog;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.BuildProperties;
+import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.verdict.TestVerdict;

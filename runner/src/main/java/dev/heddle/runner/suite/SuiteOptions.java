@@ -6,6 +6,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.schedule.RegressionSchedules;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
@@ -32,10 +33,7 @@ public record SuiteOptions(
     public static SuiteOptions of(
             TestClasses classes, SettingValues values, Path out, Function<Path, String> replayCommand) {
         Optional<Schedule> only = values.find(Settings.SCHEDULE).map(file -> read(file.toString()));
-        long executions =
-                values.withDefaultLimit(Settings.EXECUTIONS, InterleavingPlan.EXECUTIONS).limit(Settings.EXECUTIONS);
-        InterleavingPlan plan = new InterleavingPlan(values.seed(), values.find(Settings.BEGINS_AT).orElse(null),
-                only.isPresent() ? 0 : (int) Math.min(executions, Integer.MAX_VALUE), values.limit(Settings.TIME));
+        InterleavingPlan plan = InterleavingPlan.of(values);
         List<Schedule> kept = only.map(List::of).orElseGet(() -> regressions(values.get(Settings.REGRESSIONS)));
         return new SuiteOptions(
                 classes, plan, kept, only.isPresent() ? AcceptedFailures.NONE : values.accepted(), out, replayCommand);

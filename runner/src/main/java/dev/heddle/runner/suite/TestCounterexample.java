@@ -9,6 +9,7 @@ import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Narrator;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.runner.pipeline.Counterexample;
+import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;

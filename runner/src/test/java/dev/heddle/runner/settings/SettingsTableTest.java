@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.heddle.harness.strategy.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,13 @@ class SettingsTableTest {
         }
         Files.writeString(Path.of("target/settings.md"), expected);
         assertEquals(expected.toString(), page, "update the page: cp runner/target/settings.md docs");
+    }
+
+    @Test
+    void aRowAppliesItselfOnlyIfItHasAValue() {
+        Limits ofScenario = Limits.DEFAULT.withRounds(2);
+        assertEquals(ofScenario, Settings.LIMITS.apply(SettingValues.NONE, ofScenario));
+        assertEquals(3, Settings.LIMITS.apply(SettingValues.NONE.with(Settings.ROUNDS, 3), ofScenario).rounds());
     }
 
     @Test

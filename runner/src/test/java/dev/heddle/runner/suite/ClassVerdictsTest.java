@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,6 +11,7 @@ import dev.heddle.runner.RunControl;
 import dev.heddle.runner.check.TestClassPath;
 import dev.heddle.runner.check.TestLog;
 import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import java.nio.file.Files;

@@ -19,6 +19,7 @@ import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.MergedResults;
 import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.save.ShardResult;
+import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.Verdict;

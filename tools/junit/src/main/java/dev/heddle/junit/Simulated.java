@@ -1,7 +1,6 @@
 package dev.heddle.junit;
 
-import dev.heddle.runner.suite.InterleavingPlan;
-
+import dev.heddle.runner.settings.InterleavingPlan;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -9,6 +8,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
+
 
 /**
  * Runs an ordinary JUnit 5 test, or all tests in a class, under Heddle's scheduler with many schedules. The test fails

@@ -2,8 +2,8 @@ package dev.heddle.junit;
 
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.suite.EmbeddedSuite;
-import dev.heddle.runner.suite.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.lang.reflect.Method;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package dev.heddle.runner.suite;
+package dev.heddle.runner.settings;
 
 import dev.heddle.harness.schedule.StartDate;
 
@@ -15,8 +15,16 @@ public record InterleavingPlan(long seed, StartDate beginsAt, int executions, lo
 
     public static final long UNTIMED = Long.MAX_VALUE;
 
+    /** Returns the plan for the user's settings. */
+    public static InterleavingPlan of(SettingValues values) {
+        long executions = values.has(Settings.SCHEDULE) ? 0
+                : values.withDefaultLimit(Settings.EXECUTIONS, EXECUTIONS).limit(Settings.EXECUTIONS);
+        return Settings.TEST_PLAN.apply(values, new InterleavingPlan(
+                values.seed(), null, (int) Math.min(executions, Integer.MAX_VALUE), values.limit(Settings.TIME)));
+    }
+
     /** Returns true if each test gets as many schedules as it needs, time permitting. */
-    boolean isTimed() {
+    public boolean isTimed() {
         return nanos != UNTIMED;
     }
 }

@@ -1,0 +1,30 @@
+package dev.heddle.runner.settings;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/**
+ * The rows of {@link Settings} that apply themselves to one type of options.
+ *
+ * @param <O> the immutable options
+ */
+final class Bindings<O> {
+    private final List<BiFunction<O, SettingValues, O>> effects = new ArrayList<>();
+
+    /** Returns a row's binding. The effect applies only if the setting is specified or has a default. */
+    <T> Consumer<Setting<T>> bind(BiFunction<O, T, O> effect) {
+        return setting -> effects.add(
+                (options, values) -> values.find(setting).map(value -> effect.apply(options, value)).orElse(options));
+    }
+
+    /** Returns the options with all bound settings applied, in table order. */
+    O apply(SettingValues values, O defaults) {
+        O options = defaults;
+        for (BiFunction<O, SettingValues, O> effect : effects) {
+            options = effect.apply(options, values);
+        }
+        return options;
+    }
+}
