@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Strategies;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,9 +12,17 @@ import org.junit.jupiter.api.Test;
 
 class FaultTest {
     @Test
-    void hasTheFaultsOfTheEngine() {
-        assertEquals(Faults.ALL.stream().map(FaultKind::id).sorted().toList(),
-                Stream.of(Fault.values()).map(Fault::toString).sorted().toList());
+    void theEngineKnowsEachFault() {
+        List<String> known = Faults.ids(Faults.ALL);
+        assertEquals(List.of(), Stream.of(Fault.values()).filter(fault -> !known.contains(fault.toString())).toList());
+    }
+
+    /** Otherwise {@link Fault#common} would silently omit the fault. */
+    @Test
+    void eachCommonFaultHasAConstant() {
+        List<String> constants = Stream.of(Fault.values()).map(Fault::toString).toList();
+        assertEquals(List.of(), Stream.of(NetworkKind.values()).flatMap(network -> Faults.of(network).stream())
+                .map(FaultKind::id).filter(id -> !constants.contains(id)).toList());
     }
 
     @Test

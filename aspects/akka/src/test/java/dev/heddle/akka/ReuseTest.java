@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.api.Fault;
 import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.random.Rng;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,7 +102,8 @@ class ReuseTest {
     @Test
     void faultsAndWeightsComeFromTheScenario() {
         for (NetworkKind network : NetworkKind.values()) {
-            assertEquals(Set.copyOf(Faults.ALL), torture(network).faults());
+            assertEquals(Set.copyOf(Stream.of(Fault.values()).map(Fault::toString).map(Faults::named).toList()),
+                    torture(network).faults());
         }
         assertEquals(0.05, torture(NetworkKind.UDP).preferences().weights().get("skew"));
     }
