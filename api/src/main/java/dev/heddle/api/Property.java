@@ -144,15 +144,15 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
          * @param refusal matches replies indicating that the command had no effect
          * @param unknown matches replies that leave the outcome unknown, such as a timeout
          */
-        Linearizable withReplies(Predicate<Object> refusal, Predicate<Object> unknown);
+        Linearizable replies(Predicate<Object> refusal, Predicate<Object> unknown);
 
         /** Declares the read-only commands, which makes the check faster. */
-        Linearizable withReads(Predicate<Object> reads);
+        Linearizable readOnly(Predicate<Object> reads);
 
         /** Allows the system to carry out a repeated command twice. */
-        Linearizable withRepetitions();
+        Linearizable allowRepetitions();
 
         /** Sets the number of model steps after which a check is left undecided; 100,000 by default. */
-        Linearizable withBound(int steps);
+        Linearizable maxSteps(int steps);
     }
 }

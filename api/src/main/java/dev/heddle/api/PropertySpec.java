@@ -72,26 +72,26 @@ public final class PropertySpec {
         }
 
         @Override
-        public Linearizable withReplies(Predicate<Object> isRefusal, Predicate<Object> isUnknown) {
+        public Linearizable replies(Predicate<Object> isRefusal, Predicate<Object> isUnknown) {
             refusal = isRefusal;
             unknown = isUnknown;
             return this;
         }
 
         @Override
-        public Linearizable withReads(Predicate<Object> isRead) {
+        public Linearizable readOnly(Predicate<Object> isRead) {
             reads = isRead;
             return this;
         }
 
         @Override
-        public Linearizable withRepetitions() {
+        public Linearizable allowRepetitions() {
             repetitions = true;
             return this;
         }
 
         @Override
-        public Linearizable withBound(int applications) {
+        public Linearizable maxSteps(int applications) {
             bound = applications;
             return this;
         }

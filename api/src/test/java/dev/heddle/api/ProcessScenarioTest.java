@@ -45,7 +45,7 @@ class ProcessScenarioTest {
         own.check(model);
         app.env("ROLE", "backend");
         old.beforeScenarioClassPath();
-        model.withBound(7);
+        model.maxSteps(7);
 
         ProcessSpec.Settings settings = ScenarioSpec.settingsOf(ScenarioSpec.of(own).nodes().get(0));
         assertEquals(Map.of("ROLE", "backend"), settings.environment);

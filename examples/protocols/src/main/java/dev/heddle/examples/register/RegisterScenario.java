@@ -32,7 +32,7 @@ final class RegisterScenario {
                 .of(nodes(setup.nodes(),
                         i -> node("n" + i, n -> replica(n, protocol, local, unsynced)).state(Replica::copy)))
                 .clientsSend(rng -> new Read(), rng -> new Write("v" + rng.number()))
-                .check(linearizable(Request.NOTHING, RegisterScenario::step).withRepetitions())
+                .check(linearizable(Request.NOTHING, RegisterScenario::step).allowRepetitions())
                 .tolerates(protocol.faults(setup))
                 // Clients do not compute checksums, so their requests stay intact.
                 .corruptions(message -> message instanceof Request ? List.of() : Corruptions.ofRecord(message));

@@ -20,7 +20,7 @@ final class BankScenario {
                 .clientsAsk(branches,
                         (rng, customer) -> new Serve(rng.chance(0.3) ? 0 : rng.number(), typedRef(customer)))
                 .check(linearizable(0, BankScenario::serve)
-                        .withReplies(Teller.TRY_AGAIN::equals, Teller.UNKNOWN::equals));
+                        .replies(Teller.TRY_AGAIN::equals, Teller.UNKNOWN::equals));
     }
 
     /** Returns the balance after a request, or null if the reply contradicts that balance. */
