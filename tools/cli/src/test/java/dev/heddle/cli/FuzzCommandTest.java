@@ -149,6 +149,13 @@ class FuzzCommandTest {
     }
 
     @Test
+    void aSearchWithoutATimeLimitDoesNotAskForMoreTime() {
+        CliRun run = fuzz("--executions", "10", "--seed", "1", "--shard", "1/2");
+        assertEquals(ExitCode.OK, run.exit());
+        assertFalse(run.out().contains("--time"), run.out());
+    }
+
+    @Test
     void timeBudgetEndsTheSearch() {
         CliRun run = fuzz("--time", "200ms", "--quiet");
         assertEquals(ExitCode.OK, run.exit());

@@ -228,7 +228,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     private boolean timeWasLimited() {
-        return !interrupted && tally().executions() < result.options().executions();
+        return !interrupted && result.options().timeNanos() != Long.MAX_VALUE
+                && tally().executions() < result.options().executions();
     }
 
     private String effort() {
