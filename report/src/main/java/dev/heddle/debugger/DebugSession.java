@@ -189,7 +189,7 @@ public final class DebugSession {
         Timeline changed = execute(replay);
         if (replay.divergedAt() >= before) {
             throw new DebuggerException("'" + events.get(replay.divergedAt() - before).line()
-                    + "' is not possible here" + (replay.hindrance() == null ? "" : ": " + replay.hindrance())
+                    + "' is not possible here" + (replay.blockedReason() == null ? "" : ": " + replay.blockedReason())
                     + "; 'pending' lists the possible deliveries");
         }
         replace(changed, timed() ? Math.max(0, changed.stepChosen(exact.size()) - position) : events.size());

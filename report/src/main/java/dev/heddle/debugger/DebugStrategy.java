@@ -13,7 +13,7 @@ interface DebugStrategy extends Strategy {
     int divergedAt();
 
     /** Returns the reason for the divergence, or null. */
-    String hindrance();
+    String blockedReason();
 
     /** Returns the number of steps that the fuzzer chose. */
     int fuzzedSteps();

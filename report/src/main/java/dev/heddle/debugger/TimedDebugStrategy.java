@@ -65,8 +65,8 @@ final class TimedDebugStrategy implements DebugStrategy {
     }
 
     @Override
-    public String hindrance() {
-        return replay.divergence() == null ? null : replay.divergence().hindrance();
+    public String blockedReason() {
+        return replay.divergence() == null ? null : replay.divergence().blockedReason();
     }
 
     @Override

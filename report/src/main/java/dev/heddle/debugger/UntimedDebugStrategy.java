@@ -21,7 +21,7 @@ final class UntimedDebugStrategy implements DebugStrategy {
     private int nextRest;
     private int steps;
     private int divergedAt = -1;
-    private String hindrance;
+    private String blockedReason;
 
     /**
      * @param fuzzer the strategy that takes over after the strictly replayed events, or null
@@ -54,7 +54,7 @@ final class UntimedDebugStrategy implements DebugStrategy {
         Action action = Match.EXACT.find(event, world);
         if (action == null) {
             divergedAt = nextExact;
-            hindrance = BlockedReason.of(event, world);
+            blockedReason = BlockedReason.of(event, world);
             return null;
         }
         nextExact++;
@@ -97,8 +97,8 @@ final class UntimedDebugStrategy implements DebugStrategy {
     }
 
     @Override
-    public String hindrance() {
-        return hindrance;
+    public String blockedReason() {
+        return blockedReason;
     }
 
     @Override

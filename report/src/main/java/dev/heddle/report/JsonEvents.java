@@ -122,7 +122,7 @@ public final class JsonEvents {
                 .put("after", execution.clip(change.after()));
     }
 
-    private static Json reply(StepRecord.Answer reply, SpaceTime execution) {
+    private static Json reply(StepRecord.ClientReply reply, SpaceTime execution) {
         return new Json()
                 .put("from", reply.from())
                 .put("client", reply.client())

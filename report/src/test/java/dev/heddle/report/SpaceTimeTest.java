@@ -9,7 +9,7 @@ import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.ExecutionRecord.Message;
 import dev.heddle.harness.run.NodeChange.FieldChange;
-import dev.heddle.harness.run.StepRecord.Answer;
+import dev.heddle.harness.run.StepRecord.ClientReply;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.report.SpaceTime.Fate;
 import dev.heddle.report.SpaceTime.Lane;
@@ -76,7 +76,7 @@ class SpaceTimeTest {
         assertEquals(List.of(new FieldChange("parcels", null, "0"), new FieldChange("last", null, "none")),
                 changes(execution.steps().get(0)));
         assertEquals(
-                List.of(new Answer("n1", "c1", "passed on")), execution.steps().get(3).record().output().replies());
+                List.of(new ClientReply("n1", "c1", "passed on")), execution.steps().get(3).record().output().replies());
         assertEquals(List.of(new FieldChange("parcels", "0", "1"), new FieldChange("last", "none", "Parcel{go}")),
                 changes(last(execution)));
         int parcel = message(execution, "Parcel{go}");

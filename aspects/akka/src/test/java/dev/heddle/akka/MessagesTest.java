@@ -49,7 +49,7 @@ class MessagesTest {
 
     private static List<String> answers(Rig rig) {
         return rig.coordinator().world().clients().stream()
-                .filter(event -> event instanceof ClientEvent.Answered)
+                .filter(event -> event instanceof ClientEvent.Replied)
                 .map(event -> event.operation() + " " + event.text())
                 .toList();
     }

@@ -83,16 +83,16 @@ record Verdict(int exitCode, String report) {
         }
     }
 
-    private static Verdict of(FailingExecution find, Target target) throws Exception {
-        if (find.outcome() instanceof Outcome.Unsupported rejected) {
+    private static Verdict of(FailingExecution failing, Target target) throws Exception {
+        if (failing.outcome() instanceof Outcome.Unsupported rejected) {
             return new Verdict(13, rejected.uncontrolled().what());
-        } else if (find.outcome() instanceof Outcome.Faulty faulty) {
+        } else if (failing.outcome() instanceof Outcome.Faulty faulty) {
             return new Verdict(2, faulty.error().getMessage());
         }
-        Schedule schedule = ScheduleFormat.parse(ScheduleFormat.write(find.schedule()), "found", Faults.VOCABULARY);
+        Schedule schedule = ScheduleFormat.parse(ScheduleFormat.write(failing.schedule()), "found", Faults.VOCABULARY);
         try (Replayer replayer = new Replayer(target, target.invariants(), run(target))) {
-            boolean replays = replayer.strict(schedule, StepListener.NONE).outcome().sameAs(find.outcome());
-            return new Verdict(replays ? 10 : 11, ((Outcome.Violated) find.outcome()).violation().detail());
+            boolean replays = replayer.strict(schedule, StepListener.NONE).outcome().sameAs(failing.outcome());
+            return new Verdict(replays ? 10 : 11, ((Outcome.Violated) failing.outcome()).violation().detail());
         }
     }
 

@@ -325,7 +325,7 @@ public final class Hostile {
                 }
 
                 @Override
-                public Violation atEnd(dev.heddle.harness.invariant.Cluster cluster, boolean fair) {
+                public Violation atEnd(dev.heddle.harness.invariant.Cluster cluster, boolean afterRecovery) {
                     at("atEnd");
                     return place.startsWith("value ") || place.equals("messageText")
                             ? Violation.of("watching", List.of("n"), "always")

@@ -146,13 +146,13 @@ final class HeddleRunner implements AutoCloseable {
         }
 
         @Override
-        public void found(FailingExecution find, boolean last) {
+        public void found(FailingExecution failing, boolean last) {
             stopped |= last;
-            if (find.outcome() instanceof Outcome.Violated violated) {
+            if (failing.outcome() instanceof Outcome.Violated violated) {
                 boolean reported = violated.violation().invariant().equals(ReportedOutcome.NONE_YET);
                 counts.add(reported ? violated.violation().detail() : violated.violation().headline(), 1);
             } else {
-                counts.add((find.outcome() instanceof Outcome.Unsupported ? "rejected: " : "error: ") + find.shape(),
+                counts.add((failing.outcome() instanceof Outcome.Unsupported ? "rejected: " : "error: ") + failing.shape(),
                         1);
             }
         }

@@ -170,7 +170,7 @@ public final class FailureTracker {
      * messages then.
      */
     public void lost(LostMessage message) {
-        if (faultFree || message.reason() == LostMessage.Reason.ANSWERED_EARLY) {
+        if (faultFree || message.reason() == LostMessage.Reason.REPLIED_EARLY) {
             lost = Stream.concat(lost.stream(), Stream.of(message)).toList();
         }
     }

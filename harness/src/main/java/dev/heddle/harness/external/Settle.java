@@ -99,7 +99,7 @@ public record Settle(int millis) implements LastEvent {
         }
 
         @Override
-        public String hindrance(World world) {
+        public String blockedReason(World world) {
             return "a round can only follow 'settle', in simulated time";
         }
 

@@ -113,10 +113,10 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
     }
 
     @Override
-    public String hindrance(World world) {
+    public String blockedReason(World world) {
         return isForbidden(world)
                 ? "a server loses power only with Scenario.serversLosePower()"
-                : NodeAction.super.hindrance(world);
+                : NodeAction.super.blockedReason(world);
     }
 
     private boolean isForbidden(World world) {

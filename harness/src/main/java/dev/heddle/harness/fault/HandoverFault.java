@@ -39,7 +39,7 @@ public interface HandoverFault extends ReplayableEvent, Event.External, Event.De
     }
 
     @Override
-    default String hindrance(World world) {
+    default String blockedReason(World world) {
         Pending pending = Match.EXACT.pending(during(), world);
         return pending != null && !world.model().allows(pending)
                 ? "another event must happen first"

@@ -49,7 +49,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
     }
 
     @Override
-    default String hindrance(World world) {
+    default String blockedReason(World world) {
         return BlockedReason.ofMessage(message(), world);
     }
 

@@ -79,7 +79,7 @@ public final class ScaleOut {
         }
 
         @Override
-        public String hindrance(World world) {
+        public String blockedReason(World world) {
             return world.node(node) != null && world.node(node).isServer()
                     ? "a server cannot be reserved"
                     : "each node except the first can be reserved once, at 0s and before all other events";
@@ -114,7 +114,7 @@ public final class ScaleOut {
         }
 
         @Override
-        public String hindrance(World world) {
+        public String blockedReason(World world) {
             return node + " has already started; a node can be added once, after 'at 0s reserve " + node + "'";
         }
 

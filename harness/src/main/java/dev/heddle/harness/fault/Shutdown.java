@@ -98,7 +98,7 @@ public record Shutdown(String node) implements NodeAction {
         }
 
         @Override
-        public String hindrance(World world) {
+        public String blockedReason(World world) {
             return node + " has only one version, or " + version.words() + " is already deployed on it";
         }
 

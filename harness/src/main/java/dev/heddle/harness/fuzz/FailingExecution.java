@@ -9,9 +9,9 @@ import dev.heddle.harness.strategy.Outcome;
  * @param execution the execution's number in the search, from 0
  * @param outcome a violation, uncontrolled behavior of the target, or an error in the user's hooks
  * @param schedule the executed events, up to the failing step
- * @param cause the {@link FailureSignature} as a single line; empty unless the outcome is a violation
+ * @param signature the {@link FailureSignature} as a single line; empty unless the outcome is a violation
  */
-public record FailingExecution(long execution, Outcome outcome, Schedule schedule, String cause) {
+public record FailingExecution(long execution, Outcome outcome, Schedule schedule, String signature) {
     /** Creates a failure without a failure signature. */
     public FailingExecution(long execution, Outcome outcome, Schedule schedule) {
         this(execution, outcome, schedule, "");

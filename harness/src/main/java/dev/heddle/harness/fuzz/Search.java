@@ -144,7 +144,7 @@ public final class Search {
     }
 
     private void found(FailingExecution failing) {
-        if (ends(failing) || !accepted.test(failing.cause())) {
+        if (ends(failing) || !accepted.test(failing.signature())) {
             keep(failing);
             queue.found(failing, !options.keepGoing() || ends(failing));
         }

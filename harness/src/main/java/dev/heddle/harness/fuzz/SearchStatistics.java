@@ -26,11 +26,11 @@ import java.util.stream.Collectors;
  * @param ends the number of executions for each reason, omitting zero counts
  * @param withFaults the number of executions in which a fault took effect
  * @param remarks the number of executions with each remark
- * @param causes the number of executions that ended in a failure, by failure signature
+ * @param signatures the number of executions that ended in a failure, by failure signature
  */
 public record SearchStatistics(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
-        SortedMap<Remark, Long> remarks, Leaks leaks, SortedMap<String, Long> causes) {
+        SortedMap<Remark, Long> remarks, Leaks leaks, SortedMap<String, Long> signatures) {
     /** Empty statistics. */
     public static final SearchStatistics NONE =
             new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), Leaks.NONE, new TreeMap<>());
@@ -38,9 +38,9 @@ public record SearchStatistics(
     /**
      * Returns the statistics for the execution that a coordinator has just run.
      *
-     * @param cause the failure signature of its violation, or an empty string
+     * @param signature the failure signature of its violation, or an empty string
      */
-    static SearchStatistics ofLast(Coordinator coordinator, String cause) {
+    static SearchStatistics ofLast(Coordinator coordinator, String signature) {
         long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
         SortedSet<String> faults = Faults.actedIn(coordinator.world());
         Port port = coordinator.world().port();
@@ -48,11 +48,11 @@ public record SearchStatistics(
         SortedMap<Remark, Long> remarks = new TreeMap<>();
         port.takeRemarks().forEach(remark -> remarks.put(remark, 1L));
         int commands = (int) coordinator.world().clients().stream()
-                .filter(event -> !(event instanceof ClientEvent.Answered)).count();
+                .filter(event -> !(event instanceof ClientEvent.Replied)).count();
         Optional<Leaks> leaks = coordinator.leftovers().map(left -> Leaks.of(left, commands));
         if (coordinator.world().clients().stream()
-                .anyMatch(event -> event instanceof ClientEvent.Answered answer && !answer.error()
-                        && !answer.reply().rejection())) {
+                .anyMatch(event -> event instanceof ClientEvent.Replied response && !response.error()
+                        && !response.reply().rejection())) {
             remarks.put(new Remark(Remark.Topic.SERVED, ""), 1L);
         }
         if (commands > 0) {
@@ -61,7 +61,7 @@ public record SearchStatistics(
         }
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
                 faults.isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),
-                new TreeMap<>(cause.isEmpty() ? Map.of() : Map.of(cause, 1L)));
+                new TreeMap<>(signature.isEmpty() ? Map.of() : Map.of(signature, 1L)));
     }
 
     SearchStatistics plus(SearchStatistics other) {
@@ -70,7 +70,7 @@ public record SearchStatistics(
         }
         return new SearchStatistics(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
                 Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
-                withOneReason(sum(remarks, other.remarks)), leaks.plus(other.leaks), sum(causes, other.causes));
+                withOneReason(sum(remarks, other.remarks)), leaks.plus(other.leaks), sum(signatures, other.signatures));
     }
 
     private static <K> SortedMap<K, Long> sum(SortedMap<K, Long> one, SortedMap<K, Long> other) {

@@ -47,11 +47,11 @@ final class Worker {
         tally = tally.plus(new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0));
         Outcome outcome = run(new NumberedExecution(options.header().seed(), number));
         Optional<FailingExecution> failure =
-                outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(find(outcome));
+                outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(asFailure(outcome));
         List<ClientEvent> events = coordinator.world().clients();
-        long replies = events.stream().filter(ClientEvent.Answered.class::isInstance).count();
+        long replies = events.stream().filter(ClientEvent.Replied.class::isInstance).count();
         tally = tally.plus(new Tally(0, coordinator.world().deliveries(), events.size() - replies, replies,
-                SearchStatistics.ofLast(coordinator, failure.map(FailingExecution::cause).orElse("")), 0));
+                SearchStatistics.ofLast(coordinator, failure.map(FailingExecution::signature).orElse("")), 0));
         return failure;
     }
 
@@ -64,7 +64,7 @@ final class Worker {
     }
 
     /** Returns the current execution as a failure. Other threads may call this only while the worker is hung. */
-    private FailingExecution find(Outcome outcome) {
+    private FailingExecution asFailure(Outcome outcome) {
         Header h = options.header();
         try {
             Header own =
@@ -92,7 +92,7 @@ final class Worker {
         FailingExecution bare = new FailingExecution(hasBegun() ? current : upcoming, outcome,
                 new Schedule(options.header(), List.of()));
         try {
-            return hasBegun() ? HangGuard.call(() -> find(outcome), () -> 1) : bare;
+            return hasBegun() ? HangGuard.call(() -> asFailure(outcome), () -> 1) : bare;
         } catch (Exception unwritable) {
             return bare;
         } finally {

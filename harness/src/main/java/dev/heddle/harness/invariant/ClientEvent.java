@@ -38,9 +38,9 @@ public sealed interface ClientEvent {
     }
 
     /** A reply that a client received. A command can have several replies. */
-    record Answered(int operation, String client, int node, Reply reply) implements ClientEvent {
+    record Replied(int operation, String client, int node, Reply reply) implements ClientEvent {
         /** Creates a non-error reply from a string. */
-        public Answered(int operation, String client, int node, String text) {
+        public Replied(int operation, String client, int node, String text) {
             this(operation, client, node, new Reply(text));
         }
 

@@ -4,7 +4,7 @@ package dev.heddle.harness.invariant;
  * A message that had no effect.
  *
  * @param node the name of the node whose actor sent it, or did not handle it
- * @param receiver the actor that it was sent to, such as {@code n1/worker}; for {@code ANSWERED_EARLY}, the client
+ * @param receiver the actor that it was sent to, such as {@code n1/worker}; for {@code REPLIED_EARLY}, the client
  *     that received the reply
  * @param text the message
  * @param reason the reason for the loss
@@ -17,6 +17,6 @@ public record LostMessage(String node, String receiver, String text, Reason reas
         /** The receiver does not handle messages of this kind. */
         UNHANDLED,
         /** A request to store an event failed, and the handler that sent it had already replied to a client. */
-        ANSWERED_EARLY
+        REPLIED_EARLY
     }
 }

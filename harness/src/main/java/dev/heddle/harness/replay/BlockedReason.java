@@ -21,7 +21,7 @@ public final class BlockedReason {
     /** Returns the reason why an event is not possible now, or null if it is unknown. */
     public static String of(Event event, World world) {
         if (event instanceof ReplayableEvent own) {
-            return own.hindrance(world);
+            return own.blockedReason(world);
         } else if (event instanceof At || event instanceof Arrive) {
             return of(event instanceof At at ? at.event() : event.delivery(), world);
         } else if (event instanceof Deliver deliver) {

@@ -10,7 +10,7 @@ public interface ReplayableEvent extends Event {
     Action find(World world, Match match);
 
     /** Returns the reason why the event is not possible now, or null if unknown. */
-    default String hindrance(World world) {
+    default String blockedReason(World world) {
         return BlockedReason.ofNodes(nodes(), world);
     }
 }

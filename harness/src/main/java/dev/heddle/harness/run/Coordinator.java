@@ -70,7 +70,7 @@ public final class Coordinator implements AutoCloseable {
     public Outcome run(long seed, Strategy strategy, StepListener listener) {
         // Stopping the nodes of the previous execution can hang as well, so it counts as a step.
         heartbeat.setOpaque(++totalSteps);
-        end = ExecutionEnd.FIND;
+        end = ExecutionEnd.FAILURE;
         leftovers = null;
         try {
             if (!stopped()) {
@@ -167,7 +167,7 @@ public final class Coordinator implements AutoCloseable {
             action = strategy.choose(world);
             stuck = action == null && world.ready().isEmpty() && !world.network().hasServiceTraffic()
                     && system.isStuck();
-            if (action == null && (strategy.fair() || stuck || end() == ExecutionEnd.IDLE)) {
+            if (action == null && (strategy.completed() || stuck || end() == ExecutionEnd.IDLE)) {
                 // Threads terminate when the loop exits, so count them now.
                 leftovers = world.census().leftovers();
             }
@@ -177,7 +177,7 @@ public final class Coordinator implements AutoCloseable {
         /** Runs the final checks. If they pass and the execution continues, chooses the next action. */
         private Outcome roundEnded() {
             Outcome result = ended(strategy);
-            if (!(result instanceof Outcome.Passed && strategy.fair() && world.recoveryPhase().isFollowed()) || stuck) {
+            if (!(result instanceof Outcome.Passed && strategy.completed() && world.recoveryPhase().isFollowed()) || stuck) {
                 return result;
             }
             monitors.endRound();
@@ -212,7 +212,7 @@ public final class Coordinator implements AutoCloseable {
                 return system.hasStarted() ? ExecutionEnd.NOT_READY : ExecutionEnd.NOT_STARTED;
             } else if (stuck) {
                 return ExecutionEnd.STUCK;
-            } else if (strategy.fair() || world.recoveryPhase().passed() && !deliveriesUsedUp()) {
+            } else if (strategy.completed() || world.recoveryPhase().passed() && !deliveriesUsedUp()) {
                 return ExecutionEnd.RECOVERY_PHASE;
             } else if (world.recoveryPhase().begun() || deliveriesUsedUp()) {
                 return ExecutionEnd.DELIVERY_LIMIT;
@@ -224,16 +224,16 @@ public final class Coordinator implements AutoCloseable {
     /** Runs the final checks and returns the outcome. */
     private Outcome ended(RecoveryPhaseStrategy strategy) {
         // If the target does not declare a recovery time, the recovery phase between two rounds is only a quiet period.
-        boolean fair = strategy.fair()
+        boolean afterRecovery = strategy.completed()
                 && (target.settleMillis() > 0 || !world.recoveryPhase().isFollowed() || strategy.missed() != null);
-        if (world.recoveryPhase().isRunning() && !strategy.fair()) {
+        if (world.recoveryPhase().isRunning() && !strategy.completed()) {
             monitors.cutOff();
         }
-        Violation violation = strategy.missed() != null ? strategy.missed() : monitors.atEnd(fair);
+        Violation violation = strategy.missed() != null ? strategy.missed() : monitors.atEnd(afterRecovery);
         if (world.uncontrolled() != null) {
             return new Outcome.Unsupported(world.uncontrolled());
         }
-        return violation == null ? new Outcome.Passed() : new Outcome.Violated(violation, fair);
+        return violation == null ? new Outcome.Passed() : new Outcome.Violated(violation, afterRecovery);
     }
 
     private Violation check() {

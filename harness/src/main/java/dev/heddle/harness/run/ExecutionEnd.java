@@ -11,7 +11,7 @@ public enum ExecutionEnd {
     STUCK("ended with a handler blocked indefinitely"),
     NOT_STARTED("had a server that never accepted clients"),
     NOT_READY("never became ready"),
-    FIND("ended with a violation or an error");
+    FAILURE("ended with a violation or an error");
 
     private final String words;
 

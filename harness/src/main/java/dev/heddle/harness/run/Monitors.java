@@ -137,16 +137,16 @@ final class Monitors {
     }
 
     /** Returns the first violation that monitors see at the end of an execution, or null. */
-    Violation atEnd(boolean fair) {
+    Violation atEnd(boolean afterRecovery) {
         Violation violation = null;
         for (int i = 0; i < monitors.length && violation == null && world.uncontrolled() == null; i++) {
-            violation = atEnd(i, fair);
+            violation = atEnd(i, afterRecovery);
         }
         return violation;
     }
 
-    private Violation atEnd(int monitor, boolean fair) {
-        return ask(monitor, null, () -> monitors[monitor].atEnd(shown[monitor], fair));
+    private Violation atEnd(int monitor, boolean afterRecovery) {
+        return ask(monitor, null, () -> monitors[monitor].atEnd(shown[monitor], afterRecovery));
     }
 
     /** Notifies the monitors that another round is starting. */

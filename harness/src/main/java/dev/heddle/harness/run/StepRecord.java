@@ -27,7 +27,7 @@ public record StepRecord(
      * @param suspended true if the code has not returned, because it is waiting or preempted
      */
     public record Output(
-            List<Handover> sent, List<Answer> replies, List<LogLine> log, Uncaught uncaught, boolean suspended) {
+            List<Handover> sent, List<ClientReply> replies, List<LogLine> log, Uncaught uncaught, boolean suspended) {
         public Output {
             sent = List.copyOf(sent);
             replies = List.copyOf(replies);
@@ -46,8 +46,8 @@ public record StepRecord(
     }
 
     /** A reply to a client, which arrives immediately. */
-    public record Answer(String from, String client, String text) {
-        public Answer {
+    public record ClientReply(String from, String client, String text) {
+        public ClientReply {
             text = Secrets.mask(text);
         }
     }

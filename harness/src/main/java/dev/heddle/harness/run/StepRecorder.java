@@ -11,7 +11,7 @@ import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.run.NodeState.DiskUse;
-import dev.heddle.harness.run.StepRecord.Answer;
+import dev.heddle.harness.run.StepRecord.ClientReply;
 import dev.heddle.harness.run.StepRecord.Output;
 import dev.heddle.harness.run.StepRecord.Uncaught;
 import dev.heddle.harness.schedule.Event;
@@ -49,8 +49,8 @@ final class StepRecorder {
                 .map(pending -> (Handover) pending.toEvent())
                 .toList();
         sentBefore += sent.size();
-        List<Answer> replies = history.responses().subList(repliesBefore, history.responses().size()).stream()
-                .map(r -> new Answer(r.from().name(), r.client().name(), StableText.of(r.text())))
+        List<ClientReply> replies = history.responses().subList(repliesBefore, history.responses().size()).stream()
+                .map(r -> new ClientReply(r.from().name(), r.client().name(), StableText.of(r.text())))
                 .toList();
         repliesBefore += replies.size();
         boolean suspended = world.threads().suspensions() > suspensionsBefore;

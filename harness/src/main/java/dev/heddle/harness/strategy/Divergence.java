@@ -7,10 +7,10 @@ import java.util.List;
  *
  * @param event the event's 1-based position in the schedule
  * @param expected the line of that event
- * @param hindrance the reason why it was not possible, as a clause, or null if unknown
+ * @param blockedReason the reason why it was not possible, as a clause, or null if unknown
  * @param pending the events that were possible instead, as lines; at most a thousand
  */
-public record Divergence(int event, String expected, String hindrance, List<String> pending) {
+public record Divergence(int event, String expected, String blockedReason, List<String> pending) {
     public Divergence {
         pending = List.copyOf(pending);
     }

@@ -37,7 +37,7 @@ public final class RecoveryPhaseStrategy implements Strategy {
     private final Strategy before;
     private final Workload workload;
     private final List<Goal> goals;
-    private Deadlines deadlines;
+    private GoalDeadlines deadlines;
     private long lastDelivery = -1;
     private long beginNanos;
     private int started;
@@ -47,7 +47,7 @@ public final class RecoveryPhaseStrategy implements Strategy {
     private boolean timerFired;
     private long nextRoundNanos;
     private Addressees probed;
-    private boolean fair;
+    private boolean completed;
     private Violation missed;
 
     public RecoveryPhaseStrategy(Strategy before, Workload workload, List<Goal> goals) {
@@ -69,8 +69,8 @@ public final class RecoveryPhaseStrategy implements Strategy {
     }
 
     /** Returns true if the recovery phase ran to completion, so that liveness properties can be checked. */
-    public boolean fair() {
-        return fair;
+    public boolean completed() {
+        return completed;
     }
 
     /** Returns the violation of the invariant whose deadline ended the recovery phase early, or null. */
@@ -84,7 +84,7 @@ public final class RecoveryPhaseStrategy implements Strategy {
             beginNanos = world.nowNanos();
             probed = new Addressees(world, workload);
             probesLeft = probed.size();
-            deadlines = new Deadlines(goals, beginNanos, world.recoveryPhase().overNanos());
+            deadlines = new GoalDeadlines(goals, beginNanos, world.recoveryPhase().overNanos());
         }
         Action start = start(world);
         if (start != null) {
@@ -122,7 +122,7 @@ public final class RecoveryPhaseStrategy implements Strategy {
     private Action whenIdle(World world) {
         Workload.Draw probe = workload.probe(earlierProbes + probes);
         if ((probe == null || probes > 0) && !deadlines.awaited()) {
-            fair = true;
+            completed = true;
             return null;
         }
         Timer due = world.model().dueFirst();
@@ -143,7 +143,7 @@ public final class RecoveryPhaseStrategy implements Strategy {
         }
         missed = deadlines.missedBefore(dueNanos);
         if (missed != null || dueNanos > world.recoveryPhase().overNanos()) {
-            fair = true;
+            completed = true;
             return null;
         }
         timerFired = true;

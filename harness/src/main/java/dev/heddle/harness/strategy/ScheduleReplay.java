@@ -108,11 +108,11 @@ public final class ScheduleReplay implements Strategy {
         boolean forbidden = FaultTurns.isForbidden(action, world);
         action = forbidden ? null : action;
         if (action == null && strict) {
-            String hindrance =
+            String blockedReason =
                     late ? "its timestamp is in the past"
                             : early ? "the system is not ready yet"
                                     : forbidden ? "the scenario has serverFaults(0)" : BlockedReason.of(event, world);
-            divergence = new Divergence(next, event.line(), hindrance, world.simulated() ? List.of() : pending(world));
+            divergence = new Divergence(next, event.line(), blockedReason, world.simulated() ? List.of() : pending(world));
         } else if (action == null) {
             skipped.add(next);
         } else if (strict && event.delivery() != null && !(action instanceof Pending)) {

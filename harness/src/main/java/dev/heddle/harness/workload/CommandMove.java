@@ -88,7 +88,7 @@ public final class CommandMove extends Move {
     private Node serving(String client, World world) {
         List<ClientEvent> events = world.clients();
         for (; read < events.size(); read++) {
-            if (events.get(read) instanceof ClientEvent.Answered reply && workload.serves(reply.text())) {
+            if (events.get(read) instanceof ClientEvent.Replied reply && workload.serves(reply.text())) {
                 serving.put(reply.client(), reply.node());
             }
         }

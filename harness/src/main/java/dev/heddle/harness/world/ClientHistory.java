@@ -54,7 +54,7 @@ final class ClientHistory {
         return operations++;
     }
 
-    void returned(ClientEvent.Answered result) {
+    void returned(ClientEvent.Replied result) {
         events.add(result);
     }
 
@@ -90,11 +90,11 @@ final class ClientHistory {
         return copy;
     }
 
-    void answered(Response response) {
+    void replied(Response response) {
         history.responded(response);
         Node node = response.from().node();
         if (response.operation() != Response.NO_OPERATION && node != null) {
-            events.add(new ClientEvent.Answered(
+            events.add(new ClientEvent.Replied(
                     response.operation(), response.client().name(), node.index(), response.reply()));
         }
     }

@@ -196,7 +196,7 @@ public final class Port {
     public void respond(Response response) {
         Node node = response.from().node();
         if (node == null || node.up()) {
-            clients.answered(response);
+            clients.replied(response);
         }
     }
 
@@ -212,7 +212,7 @@ public final class Port {
 
     /** Reports the result of a {@linkplain #called call}. */
     public void returned(int operation, String session, Node machine, Reply reply) {
-        clients.returned(new ClientEvent.Answered(operation, session, machine.index(), reply));
+        clients.returned(new ClientEvent.Replied(operation, session, machine.index(), reply));
     }
 
     /** Reports that a handler in the target is about to run. Throws the injected exception, if there is one. */

@@ -54,7 +54,7 @@ class DeliveriesTest {
         mailbox = new ToyMailbox(bench.world.port());
     }
 
-    private String hindrance(String line) {
+    private String blockedReason(String line) {
         return BlockedReason.of(Faults.VOCABULARY.parse(line), bench.world);
     }
 
@@ -75,7 +75,7 @@ class DeliveriesTest {
         assertTrue(bench.world.isPending(second));
         assertEquals(List.of(first), bench.world.ready());
         assertFalse(bench.follow("deliver n2 -> n1 second #1"));
-        assertEquals("it is not next in the mailbox of n1", hindrance("deliver n2 -> n1 second #1"));
+        assertEquals("it is not next in the mailbox of n1", blockedReason("deliver n2 -> n1 second #1"));
 
         assertTrue(bench.follow("deliver n1 -> n1 first #1"));
         assertTrue(bench.follow("deliver n2 -> n1 second #1"));
@@ -150,7 +150,7 @@ class DeliveriesTest {
         bench.recover("n1");
         assertEquals(List.of(), bench.world.ready());
         assertTrue(Stream.of(ready, behind, expired).noneMatch(bench.world::isPending));
-        assertEquals("it was already delivered or lost", hindrance("deliver n2 -> n1 behind #1"));
+        assertEquals("it was already delivered or lost", blockedReason("deliver n2 -> n1 behind #1"));
     }
 
     @Test

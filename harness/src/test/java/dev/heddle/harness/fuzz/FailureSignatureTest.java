@@ -19,7 +19,7 @@ class FailureSignatureTest {
         return Violation.of("covered", List.of(node), Clause.of(words, node, state));
     }
 
-    private static String cause(Violation violation, String step, String... events) {
+    private static String signature(Violation violation, String step, String... events) {
         return FailureSignature.of(violation, step, new Schedule(
                 Header.of("bank", 3, 1), Stream.of(events).map(Faults.VOCABULARY::parse).toList())).toString();
     }
@@ -33,54 +33,54 @@ class FailureSignatureTest {
     void valuesAndNodesDoNotMatter() {
         Violation other = overdrawn("%s has %s", "n2", "balance=-70, log=[[c], d]");
         assertEquals("covered at Withdraw on n#, balance=#, log=# after crash, pause",
-                cause(other, "Withdraw", "at 1s pause n2 3s", "at 5s crash n3", "at 6s recover n3", "at 9s end"));
-        assertEquals(cause(OVERDRAWN, "Withdraw"), cause(other, "Withdraw"));
+                signature(other, "Withdraw", "at 1s pause n2 3s", "at 5s crash n3", "at 6s recover n3", "at 9s end"));
+        assertEquals(signature(OVERDRAWN, "Withdraw"), signature(other, "Withdraw"));
     }
 
     @Test
     void theStepAndTheFaultsTellViolationsOfAPropertyApart() {
-        assertNotEquals(cause(OVERDRAWN, "Withdraw"), cause(OVERDRAWN, "Transfer"));
-        assertNotEquals(cause(OVERDRAWN, "Withdraw"), cause(OVERDRAWN, "Withdraw", "at 1s pause n1 50s"));
+        assertNotEquals(signature(OVERDRAWN, "Withdraw"), signature(OVERDRAWN, "Transfer"));
+        assertNotEquals(signature(OVERDRAWN, "Withdraw"), signature(OVERDRAWN, "Withdraw", "at 1s pause n1 50s"));
     }
 
     @Test
     void theMessageTellsExceptionsOfOneMethodApart() {
-        assertNotEquals(cause(thrown("no such account 7"), "Pay"), cause(thrown("negative amount 7"), "Pay"));
-        assertEquals(cause(thrown("no such account 7"), "Pay"),
-                cause(thrown("no such account 12"), "Pay", "at 1s crash n2"));
+        assertNotEquals(signature(thrown("no such account 7"), "Pay"), signature(thrown("negative amount 7"), "Pay"));
+        assertEquals(signature(thrown("no such account 7"), "Pay"),
+                signature(thrown("no such account 12"), "Pay", "at 1s crash n2"));
     }
 
     @Test
     void faultsWithinADeliveryCountAndPlainDeliveriesDoNot() {
         String delivery = "deliver n2 -> n1 Pay #1";
         String start = "covered on n#, balance=#, log=#";
-        assertEquals(start + " after crash, throw", cause(OVERDRAWN, "",
+        assertEquals(start + " after crash, throw", signature(OVERDRAWN, "",
                 "at 1s crash n1 during " + delivery + " after write 1", "at 2s throw n1 during " + delivery));
-        assertEquals(start, cause(OVERDRAWN, "", "boot n1", delivery, "fire n1 Tick #1"));
+        assertEquals(start, signature(OVERDRAWN, "", "boot n1", delivery, "fire n1 Tick #1"));
     }
 
     @Test
     void theWordingOfAViolationDoesNotMatter() {
         Violation reworded = overdrawn("the state of %s is %s", "n1", "balance=-3, log=[a, b]");
-        assertEquals(cause(OVERDRAWN, "Withdraw"), cause(reworded, "Withdraw"));
+        assertEquals(signature(OVERDRAWN, "Withdraw"), signature(reworded, "Withdraw"));
     }
 
     @Test
     void theDescriptionTellsViolationsWithoutEvidenceApart() {
-        String lost = cause(Violation.of("paid", List.of(), "order 7 was lost"), "Pay");
-        assertEquals(lost, cause(Violation.of("paid", List.of(), "order 12 was lost"), "Pay"));
-        assertNotEquals(lost, cause(Violation.of("paid", List.of(), "order 7 was charged twice"), "Pay"));
+        String lost = signature(Violation.of("paid", List.of(), "order 7 was lost"), "Pay");
+        assertEquals(lost, signature(Violation.of("paid", List.of(), "order 12 was lost"), "Pay"));
+        assertNotEquals(lost, signature(Violation.of("paid", List.of(), "order 7 was charged twice"), "Pay"));
     }
 
     @Test
     void aWrongReplyDiffersFromAMissingOne() {
         Violation missing = Violation.of("kept", List.of(), Clause.of("%s got no reply", "list"));
         Violation wrong = Violation.of("kept", List.of(), Clause.of("%s got %s", "list", "[]"));
-        assertNotEquals(cause(missing, ""), cause(wrong, ""));
+        assertNotEquals(signature(missing, ""), signature(wrong, ""));
     }
 
     @Test
     void aSignatureIsOneLine() {
-        assertEquals("no-uncaught-exception Oops@Bank.pay on two lines", cause(thrown("two\n  lines"), "Pay"));
+        assertEquals("no-uncaught-exception Oops@Bank.pay on two lines", signature(thrown("two\n  lines"), "Pay"));
     }
 }

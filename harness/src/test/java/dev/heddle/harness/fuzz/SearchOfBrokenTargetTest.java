@@ -88,10 +88,10 @@ class SearchOfBrokenTargetTest {
                 cpu.addAndGet(LIMIT_NANOS);
             }
         });
-        FailingExecution find = result.failures().get(0);
-        assertEquals(0, find.execution());
-        assertEquals(2, find.schedule().events().size(), "it ends with the event that hangs");
-        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Unsupported.class, find.outcome()).uncontrolled();
+        FailingExecution failing = result.failures().get(0);
+        assertEquals(0, failing.execution());
+        assertEquals(2, failing.schedule().events().size(), "it ends with the event that hangs");
+        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Unsupported.class, failing.outcome()).uncontrolled();
         assertTrue(Stream.of(uncontrolled.culprit().getStackTrace()).anyMatch(f -> f.getMethodName().equals("await")));
         assertTrue(uncontrolled.hangs());
         assertTrue(hanging.get().isAlive());
@@ -148,9 +148,9 @@ class SearchOfBrokenTargetTest {
                 cpu.addAndGet(3 * LIMIT_NANOS);
             }
         });
-        FailingExecution find = result.failures().get(0);
-        assertEquals(0, find.schedule().events().size());
-        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Unsupported.class, find.outcome()).uncontrolled();
+        FailingExecution failing = result.failures().get(0);
+        assertEquals(0, failing.schedule().events().size());
+        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Unsupported.class, failing.outcome()).uncontrolled();
         long seconds = 3 * LIMIT_NANOS / 1_000_000_000L;
         assertEquals("the target has been starting for " + seconds + " s", uncontrolled.what());
         release.countDown();
@@ -165,11 +165,11 @@ class SearchOfBrokenTargetTest {
             }
         });
         SearchSetup setup = SearchSetup.of(Bug.NONE, 500).with(target);
-        FailingExecution find = setup.run().failures().get(0);
-        HookError error = assertInstanceOf(Outcome.Faulty.class, find.outcome()).error();
+        FailingExecution failing = setup.run().failures().get(0);
+        HookError error = assertInstanceOf(Outcome.Faulty.class, failing.outcome()).error();
         assertTrue(error.getMessage().matches("props threw java.lang.IllegalStateException: mine"
                 + " \\(at dev.heddle.*SearchOfBrokenTargetTest.java:\\d+\\)\\)"), error.getMessage());
-        assertTrue(ScheduleFormat.write(find.schedule()).contains("recover "));
+        assertTrue(ScheduleFormat.write(failing.schedule()).contains("recover "));
         assertEquals(bytes(setup.goingOn().run()), bytes(setup.goingOn().jobs(4).run()));
     }
 

@@ -95,13 +95,13 @@ class SearchTest {
     @ParameterizedTest
     @ValueSource(strings = {"VOTES_TWICE", "FORGETS"})
     void findsReplay(Bug bug) {
-        FailingExecution find = SearchSetup.of(bug, 5000).run().failures().get(0);
+        FailingExecution failing = SearchSetup.of(bug, 5000).run().failures().get(0);
         ToyTarget target = ToyTarget.of(3, bug);
         try (Replayer replayer =
-                new Replayer(target, target.invariants(), find.schedule().header())) {
-            assertTrue(find.outcome().sameAs(replayer.strict(find.schedule(), StepListener.NONE).outcome()));
+                new Replayer(target, target.invariants(), failing.schedule().header())) {
+            assertTrue(failing.outcome().sameAs(replayer.strict(failing.schedule(), StepListener.NONE).outcome()));
         }
-        assertEquals("one-leader", find.schedule().header().violation());
+        assertEquals("one-leader", failing.schedule().header().violation());
     }
 
     @Test

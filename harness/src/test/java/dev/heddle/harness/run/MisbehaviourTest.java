@@ -89,7 +89,7 @@ class MisbehaviourTest {
             }
 
             @Override
-            public Violation atEnd(Cluster cluster, boolean fair) {
+            public Violation atEnd(Cluster cluster, boolean afterRecovery) {
                 throw new AssertionError("too late");
             }
         });

@@ -135,7 +135,7 @@ class PreemptionTest {
         String events = LOST_UPDATE.replace("run n1 add#1", "crash n1\nrecover n1");
         Outcome outcome = replay(events, TARGET.invariants());
         assertEquals("n1 has no such task pending",
-                assertInstanceOf(Outcome.Diverged.class, outcome).divergence().hindrance());
+                assertInstanceOf(Outcome.Diverged.class, outcome).divergence().blockedReason());
     }
 
     /** The trace of a replay has one more step for each preemption, in which it is planned. */

@@ -44,8 +44,8 @@ public record ToyLiveness(Predicate<Cluster> holds) implements Invariant {
             }
 
             @Override
-            public Violation atEnd(Cluster cluster, boolean fair) {
-                return fair && awaits(cluster) ? Violation.of(id(), List.of(), "it never came") : null;
+            public Violation atEnd(Cluster cluster, boolean afterRecovery) {
+                return afterRecovery && awaits(cluster) ? Violation.of(id(), List.of(), "it never came") : null;
             }
         };
     }

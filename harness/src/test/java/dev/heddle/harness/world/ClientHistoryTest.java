@@ -9,7 +9,7 @@ import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Command;
 import dev.heddle.harness.invariant.ClientEvent;
-import dev.heddle.harness.invariant.ClientEvent.Answered;
+import dev.heddle.harness.invariant.ClientEvent.Replied;
 import dev.heddle.harness.invariant.ClientEvent.Invoked;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Reply;
@@ -49,7 +49,7 @@ class ClientHistoryTest {
         world.port().respond(
                 new Response(bench.at("n2"), world.client("c2"), Response.NO_OPERATION, new Reply("by the way")));
         List<ClientEvent> events = world.clients();
-        assertEquals(List.of(new Answered(1, "c2", 1, "done")), events.subList(2, events.size()));
+        assertEquals(List.of(new Replied(1, "c2", 1, "done")), events.subList(2, events.size()));
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class GeneralInvariants {
      * events are not lost.
      */
     public static Invariant repliesAreDurable() {
-        return new NoLostMessage("answers-are-durable", LostMessage.Reason.ANSWERED_EARLY);
+        return new NoLostMessage("answers-are-durable", LostMessage.Reason.REPLIED_EARLY);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class GeneralInvariants {
     }
 
     /** Returns {@code no-progress} in a stricter form: commands need replies even if the scenario has a probe. */
-    public static Invariant eachCommandAnswered() {
+    public static Invariant repliesToEachCommand() {
         return new NoProgress(reply -> true, true);
     }
 

@@ -12,8 +12,8 @@ public abstract class LivenessMonitor implements RecoveryPhaseMonitor {
     private boolean judged;
 
     @Override
-    public final Violation atEnd(Cluster cluster, boolean fair) {
-        judged = fair && isOwedBy(cluster);
+    public final Violation atEnd(Cluster cluster, boolean afterRecovery) {
+        judged = afterRecovery && isOwedBy(cluster);
         return judged ? unmet(cluster) : null;
     }
 

@@ -37,14 +37,14 @@ record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant 
         }
 
         @Override
-        public Violation atEnd(Cluster cluster, boolean fair) {
+        public Violation atEnd(Cluster cluster, boolean afterRecovery) {
             persisted = cluster.hasPersisted();
             return null;
         }
 
         @Override
         public boolean judged() {
-            return persisted || reason != LostMessage.Reason.ANSWERED_EARLY;
+            return persisted || reason != LostMessage.Reason.REPLIED_EARLY;
         }
     }
 
@@ -54,7 +54,7 @@ record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant 
             case UNHANDLED -> Clause.of("%s does not handle %s", message.receiver(), text);
             case DEAD_LETTER ->
                 Clause.of("%s sent %s to %s, which is not running", message.node(), text, message.receiver());
-            case ANSWERED_EARLY -> Clause.of("%s replied to %s, but \"%s\" was lost before it was stored",
+            case REPLIED_EARLY -> Clause.of("%s replied to %s, but \"%s\" was lost before it was stored",
                     message.node(), message.receiver(), Clause.subject(text));
         });
     }

@@ -50,14 +50,14 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
 
     private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {
         private final List<ClientEvent> operations = new ArrayList<>();
-        private final BitSet answered = new BitSet();
+        private final BitSet replied = new BitSet();
         /** The probe operations in this round. A late reply to an earlier probe proves nothing. */
         private final BitSet probes = new BitSet();
         /** The last error reply to a probe, or null. */
         private String refusal;
         private ClientEvent lastProbe;
         private int seen;
-        private boolean probeAnswered;
+        private boolean probeGotReply;
         private boolean served;
         private boolean applies;
 
@@ -71,7 +71,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
         public void nextRound(Cluster cluster) {
             read(cluster);
             probes.clear();
-            probeAnswered = false;
+            probeGotReply = false;
             refusal = null;
         }
 
@@ -85,8 +85,8 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
             read(cluster);
             boolean probed = !probes.isEmpty();
             applies = probed || cluster.faultFree() && served;
-            int waiting = answered.nextClearBit(0);
-            if (probed && !probeAnswered) {
+            int waiting = replied.nextClearBit(0);
+            if (probed && !probeGotReply) {
                 return Violation.of(ID, List.of(), Clause.of(
                         "after faults stopped, no node sent the expected reply to %s%s", lastProbe.text(),
                         refusal == null ? "" : Clause.of("; the last reply was %s", Text.line(refusal))));
@@ -119,15 +119,15 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
                     operations.add(event);
                     // Mark these as answered: only one probe needs a reply, and other properties' queries are sent too
                     // late to require one.
-                    answered.set(event.operation(), probe || late);
+                    replied.set(event.operation(), probe || late);
                 }
             } else if (progress.test(event.text())) {
                 boolean probe = probes.get(event.operation());
-                boolean error = ((ClientEvent.Answered) event).error();
-                answered.set(event.operation());
+                boolean error = ((ClientEvent.Replied) event).error();
+                replied.set(event.operation());
                 served |= !error;
                 refusal = probe && error ? event.text() : refusal;
-                probeAnswered |= probe && !error;
+                probeGotReply |= probe && !error;
             }
         }
     }

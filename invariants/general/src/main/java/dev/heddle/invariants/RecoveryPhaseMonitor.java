@@ -39,7 +39,7 @@ public interface RecoveryPhaseMonitor extends Monitor {
     }
 
     @Override
-    default Violation atEnd(Cluster cluster, boolean fair) {
-        return fair && isOwedBy(cluster) ? unmet(cluster) : null;
+    default Violation atEnd(Cluster cluster, boolean afterRecovery) {
+        return afterRecovery && isOwedBy(cluster) ? unmet(cluster) : null;
     }
 }

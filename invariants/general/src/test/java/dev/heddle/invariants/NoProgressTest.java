@@ -22,7 +22,7 @@ class NoProgressTest {
     }
 
     private void told(int operation, String client, String answer) {
-        cluster.clients.add(new ClientEvent.Answered(operation, client, 1, answer));
+        cluster.clients.add(new ClientEvent.Replied(operation, client, 1, answer));
     }
 
     private void settled() {

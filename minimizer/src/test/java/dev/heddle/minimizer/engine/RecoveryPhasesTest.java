@@ -66,8 +66,8 @@ class RecoveryPhasesTest {
                 }
 
                 @Override
-                public Violation atEnd(Cluster cluster, boolean fair) {
-                    boolean asked = fair && owes.test(recoveryPhases.incrementAndGet());
+                public Violation atEnd(Cluster cluster, boolean afterRecovery) {
+                    boolean asked = afterRecovery && owes.test(recoveryPhases.incrementAndGet());
                     return asked && owed ? Violation.of("debt", List.of(), "never paid") : null;
                 }
             };

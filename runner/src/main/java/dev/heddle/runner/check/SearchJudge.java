@@ -60,7 +60,7 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
         ScenarioName scenario = ScenarioName.parse(result.options().header().target());
         long seed = result.options().header().seed();
         String origin = String.format(Locale.ROOT, "found by %s in execution %,d of seed %d", scenario.simpleName(),
-                failing.find().execution(), seed);
+                failing.original().execution(), seed);
         if (failing.uncontrolled() != null) {
             return CaseResult.rejected(failing.uncontrolled(), origin, failing.replayCommand());
         }
@@ -86,7 +86,7 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
         if (failing.shortened()) {
             Minimized minimized = failing.minimized().minimized();
             return "minimized to " + minimized.execution().schedule().length() + " from "
-                    + failing.find().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "")
+                    + failing.original().schedule().length() + (minimized.oneMinimal() ? ", 1-minimal" : "")
                     + failing.minimized().earlyEnd();
         }
         boolean refused = failing.minimized() != null && failing.minimized().refusal() != null;

@@ -51,7 +51,7 @@ public record FuzzResult(
     /** Returns a verdict for each failure, and one for all accepted failures if there are any. */
     public List<TestVerdict> verdicts() {
         List<TestVerdict> verdicts = new ArrayList<>(failures.stream().map(ScenarioFailure::verdict).toList());
-        List<String> accepted = search.tally().statistics().causes().keySet().stream().filter(plan::accepts).toList();
+        List<String> accepted = search.tally().statistics().signatures().keySet().stream().filter(plan::accepts).toList();
         if (!accepted.isEmpty()) {
             verdicts.add(new TestVerdict(options().header().target(), "", TestVerdict.Kind.KNOWN,
                     new TestVerdict.Executions(0, 0, null, 0, false, Set.copyOf(accepted)),
@@ -67,7 +67,7 @@ public record FuzzResult(
 
     /** Returns a short summary of a search that found no failures, or only accepted ones. */
     public String conclusion() {
-        return search.tally().statistics().causes().isEmpty() ? "no violation" : "no other violation";
+        return search.tally().statistics().signatures().isEmpty() ? "no violation" : "no other violation";
     }
 
     /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */

@@ -82,7 +82,7 @@ public final class ScenarioFailure implements Counterexample {
         }
     }
 
-    public FailingExecution find() {
+    public FailingExecution original() {
         return failing;
     }
 

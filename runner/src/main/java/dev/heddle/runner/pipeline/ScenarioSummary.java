@@ -97,7 +97,7 @@ public record ScenarioSummary(FuzzResult result) {
     /** Returns a failure's original and minimized schedules, and the schedules of other violations. */
     private static Section schedules(ScenarioFailure failure) {
         Map<String, String> files = new LinkedHashMap<>();
-        put(files, failure.schedule(), describe("found", failure.find().schedule(), failure.verification()));
+        put(files, failure.schedule(), describe("found", failure.original().schedule(), failure.verification()));
         MinimizedFailure small = failure.minimized();
         if (small != null && small.minimized() != null) {
             put(files, small.schedule(),
@@ -107,7 +107,7 @@ public record ScenarioSummary(FuzzResult result) {
                 put(files, other.file(), describe(name, other.execution().schedule(), Verification.NONE));
             }
         }
-        return new Section.Links("Schedules for execution " + Quantity.of(failure.find().execution()), files);
+        return new Section.Links("Schedules for execution " + Quantity.of(failure.original().execution()), files);
     }
 
     private static void put(Map<String, String> files, Path file, String description) {

@@ -100,7 +100,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> ignoredCommands() {
         return when(tally.commands() > 0 && tally.replies() == 0 && statistics().texts(Topic.HANDLED).isEmpty()
-                && statistics().count(ExecutionEnd.FIND) == 0,
+                && statistics().count(ExecutionEnd.FAILURE) == 0,
                 "the application handled none of the " + Quantity.of(tally.commands(), "command") + "; check that their"
                         + " receiver is running and accepts them, or add Property.repliesToEachCommand"
                         + " for an explanation");
@@ -108,7 +108,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> nothingToCheck() {
         // Any violation that did not end the search was accepted.
-        if (statistics().count(ExecutionEnd.FIND) == tally.executions()) {
+        if (statistics().count(ExecutionEnd.FAILURE) == tally.executions()) {
             return Optional.of(NOTHING + "every execution ended at an accepted failure; fix that bug first");
         }
         List<Invariant> decisive = properties().isEmpty() ? selected : properties();

@@ -36,9 +36,9 @@ record HttpCommand(String method, int port, String path, Map<String, String> hea
     /**
      * Sends the request over a new connection, and closes the connection after the response.
      *
-     * @param answered receives the response; it is not called if the connection breaks first
+     * @param replied receives the response; it is not called if the connection breaks first
      */
-    void send(Connection connection, int serverPort, Consumer<HttpMessage> answered) {
+    void send(Connection connection, int serverPort, Consumer<HttpMessage> replied) {
         HttpParser parser = new HttpParser(method.equals("HEAD"));
         connection.onChange(() -> {
             parser.add(connection.takeBytes());
@@ -49,7 +49,7 @@ record HttpCommand(String method, int port, String path, Map<String, String> hea
             if (response != null) {
                 connection.onChange(() -> {});
                 connection.close();
-                answered.accept(response);
+                replied.accept(response);
             }
         });
         Map<String, String> all = HttpMessage.newHeaders();

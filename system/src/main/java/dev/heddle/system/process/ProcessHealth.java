@@ -128,7 +128,7 @@ final class ProcessHealth {
     boolean hasServed() {
         List<ClientEvent> events = world.clients();
         return events.subList(firstClientEvent, events.size()).stream().anyMatch(
-                event -> event instanceof ClientEvent.Answered reply && reply.node() == index() && !reply.error());
+                event -> event instanceof ClientEvent.Replied reply && reply.node() == index() && !reply.error());
     }
 
     /** Describes the symptom of a failed start and its remedy, as a clause that begins with "it". */

@@ -114,14 +114,14 @@ record AcknowledgedCommands(Definition scenario,
         private List<Unconfirmed> unconfirmed(Cluster cluster) {
             for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
                 ClientEvent event = events.get(seen);
-                if (!(event instanceof ClientEvent.Answered answer)) {
+                if (!(event instanceof ClientEvent.Replied response)) {
                     sent(event);
-                } else if (KeptReply.isAbsent(answer.reply())) {
-                    queryFailed(answer);
+                } else if (KeptReply.isAbsent(response.reply())) {
+                    queryFailed(response);
                 } else if (commands.containsKey(event.operation())) {
-                    commandAnswered(commands.get(event.operation()), answer.reply());
+                    onCommandReply(commands.get(event.operation()), response.reply());
                 } else {
-                    queryAnswered(answer, cluster.name(event.node()));
+                    onQueryReply(response, cluster.name(event.node()));
                 }
             }
             return unconfirmed;
@@ -136,14 +136,14 @@ record AcknowledgedCommands(Definition scenario,
             }
         }
 
-        private void commandAnswered(ClientEvent command, Reply answer) {
+        private void onCommandReply(ClientEvent command, Reply response) {
             ClientCommands syntax = scenario.clientCommands();
             ReadBack readBack = acknowledgements.readBack(
-                    syntax.command(command.text()), KeptReply.in(answer), scenario.clientCommands().nobody());
+                    syntax.command(command.text()), KeptReply.in(response), scenario.clientCommands().nobody());
             if (readBack != null) {
                 Unconfirmed open = new Unconfirmed();
                 open.command = command;
-                open.acknowledgement = answer.text();
+                open.acknowledgement = response.text();
                 open.query = query(readBack.query(), command);
                 open.confirms = readBack.confirms();
                 acknowledged.add(open);
@@ -161,7 +161,7 @@ record AcknowledgedCommands(Definition scenario,
             return new Query(command.client(), receivers(text, command), text);
         }
 
-        private void queryFailed(ClientEvent.Answered failure) {
+        private void queryFailed(ClientEvent.Replied failure) {
             unconfirmed.stream().filter(open -> open.attempts.get(failure.operation()))
                     .forEach(open -> open.lastReply = failure.text());
         }
@@ -187,11 +187,11 @@ record AcknowledgedCommands(Definition scenario,
             return nodes.stream().anyMatch(preferred) ? nodes.stream().filter(preferred).toList() : nodes;
         }
 
-        private void queryAnswered(ClientEvent.Answered answer, String node) {
+        private void onQueryReply(ClientEvent.Replied response, String node) {
             for (Unconfirmed open : List.copyOf(unconfirmed)) {
-                if (open.attempts.get(answer.operation())) {
-                    open.lastReply = answer.text() + " from " + node;
-                    if (open.confirms.test(KeptReply.in(answer.reply()))) {
+                if (open.attempts.get(response.operation())) {
+                    open.lastReply = response.text() + " from " + node;
+                    if (open.confirms.test(KeptReply.in(response.reply()))) {
                         unconfirmed.remove(open);
                         confirmed = true;
                     }

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  * @param serves accepts the replies that count
  */
 record Availability(Definition scenario, Duration limit,
-        Predicate<ClientEvent.Answered> serves) implements Invariant {
+        Predicate<ClientEvent.Replied> serves) implements Invariant {
     @Override
     public String id() {
         return "available";
@@ -109,8 +109,8 @@ record Availability(Definition scenario, Duration limit,
         private Collection<ClientEvent> unconfirmed(Cluster cluster) {
             for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
                 ClientEvent event = events.get(seen);
-                if (event instanceof ClientEvent.Answered reply) {
-                    answered(repetitions.get(reply.operation()), reply);
+                if (event instanceof ClientEvent.Replied reply) {
+                    replied(repetitions.get(reply.operation()), reply);
                 } else if (event.begins(ClientEvent.Role.CALL)) {
                     // A session is retried as a whole, because its calls depend on each other.
                     continue;
@@ -129,7 +129,7 @@ record Availability(Definition scenario, Duration limit,
         }
 
         /** @param command the text of a retried command, or null if the reply belongs to another command */
-        private void answered(String command, ClientEvent.Answered reply) {
+        private void replied(String command, ClientEvent.Replied reply) {
             if (command != null && serves.test(reply)) {
                 unconfirmed.remove(command);
                 confirmed = true;

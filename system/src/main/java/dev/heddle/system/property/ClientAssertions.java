@@ -45,8 +45,8 @@ record ClientAssertions() implements Invariant {
                 if (event.begins(ClientEvent.Role.SESSION) && !cluster.isInRecoveryPhase()) {
                     counted.set(event.operation());
                     excess.merge(cluster.name(event.node()), 1, Integer::sum);
-                } else if (event instanceof ClientEvent.Answered answer
-                        && answer.reply().value() instanceof SessionEnd end) {
+                } else if (event instanceof ClientEvent.Replied response
+                        && response.reply().value() instanceof SessionEnd end) {
                     excess.merge(cluster.name(event.node()), counted.get(event.operation()) ? -2 : 0, Integer::sum);
                     completed |= end.thrown() == null;
                     if (end.violation() != null) {
@@ -58,7 +58,7 @@ record ClientAssertions() implements Invariant {
         }
 
         @Override
-        public Violation atEnd(Cluster cluster, boolean fair) {
+        public Violation atEnd(Cluster cluster, boolean afterRecovery) {
             excess.keySet().stream().filter(client -> excess.get(client) > 0)
                     .forEach(client -> cluster.remark(new Remark(Remark.Topic.UNFINISHED, client,
                             "most sessions of " + client + " did not finish; add Property.repliesToEachCommand for an"

@@ -64,7 +64,7 @@ public final class PropertyCompiler {
     private static Invariant invariant(PropertySpec.Simple property) {
         return switch (property) {
             case CLIENT_ASSERTIONS -> new ClientAssertions();
-            case REPLIES_TO_EACH_COMMAND -> GeneralInvariants.eachCommandAnswered();
+            case REPLIES_TO_EACH_COMMAND -> GeneralInvariants.repliesToEachCommand();
             case NO_DEAD_LETTERS -> GeneralInvariants.noDeadLetters();
             case NO_UNHANDLED_MESSAGES -> GeneralInvariants.noUnhandledMessages();
             case REPLIES_ARE_DURABLE -> GeneralInvariants.repliesAreDurable();

@@ -308,17 +308,17 @@ public final class ReadStates implements States {
     @Override
     public <T> List<T> replies(Class<T> type) {
         List<T> replies = new ArrayList<>();
-        boolean answered = false;
+        boolean replied = false;
         for (ClientEvent event : cluster.clients()) {
-            if (event instanceof ClientEvent.Answered answer && answer.reply().value() instanceof KeptReply kept) {
-                answered = true;
+            if (event instanceof ClientEvent.Replied response && response.reply().value() instanceof KeptReply kept) {
+                replied = true;
                 if (kept.isA(type)) {
-                    replies.add(type == Object.class ? type.cast(KeptReply.in(answer.reply())) : kept.as(type));
+                    replies.add(type == Object.class ? type.cast(KeptReply.in(response.reply())) : kept.as(type));
                 }
             }
         }
         read.put(CLIENTS, replies);
-        return noted(new Subjects.Subject("a reply", type), Collections.unmodifiableList(replies), answered);
+        return noted(new Subjects.Subject("a reply", type), Collections.unmodifiableList(replies), replied);
     }
 
     /** Returns the violation of a property, with the values that were read. */

@@ -78,8 +78,8 @@ final class FuzzCommand extends Subcommand {
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = environment().context(configuration.classPath(), output());
             FuzzResult result = new FuzzRun(context, resolved, files, plan).run(this::tell);
-            result.failures().stream().map(ScenarioFailure::find).forEach(
-                    failing -> LOG.debug("execution {}: {}", failing.execution(), failing.cause()));
+            result.failures().stream().map(ScenarioFailure::original).forEach(
+                    failing -> LOG.debug("execution {}: {}", failing.execution(), failing.signature()));
             if (plan.accepted().growing()) {
                 output().remark(plan.accepted().update(result.verdicts(), Path.of(out)));
             }

@@ -97,7 +97,7 @@ public final class Activity {
         return handler;
     }
 
-    void answered(Endpoint client) {
+    void replied(Endpoint client) {
         handler().client = client;
     }
 

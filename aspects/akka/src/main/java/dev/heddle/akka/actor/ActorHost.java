@@ -171,7 +171,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
     final void respond(Endpoint client, int operation, Object message) {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
-            Activity.current().answered(client);
+            Activity.current().replied(client);
             port.respond(new Response(from, client, operation, reply(message, ErrorReplies.isError(message))));
         }
     }

@@ -157,7 +157,7 @@ public final class DatabaseCalls {
         Endpoint client = write.handler().client();
         if (client != null) {
             port.lost(new LostMessage(write.actor().node().name(), client.name(), write.text(),
-                    LostMessage.Reason.ANSWERED_EARLY));
+                    LostMessage.Reason.REPLIED_EARLY));
         }
     }
 

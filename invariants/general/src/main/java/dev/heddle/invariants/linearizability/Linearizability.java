@@ -52,7 +52,7 @@ public final class Linearizability<S> implements Invariant {
 
     /** Returns the invariant, treating every reply as a result. */
     public static <S> Linearizability<S> of(SequentialSpec<S> spec) {
-        return new Linearizability<>(Model.of(spec), answer -> Meaning.RESULT, DEFAULT_BOUND, false);
+        return new Linearizability<>(Model.of(spec), response -> Meaning.RESULT, DEFAULT_BOUND, false);
     }
 
     /** Returns a copy that classifies replies as results, refusals or unknown outcomes. */
@@ -105,7 +105,7 @@ public final class Linearizability<S> implements Invariant {
         final Part<?> part;
         final Operation invoked;
         int copies = 1;
-        boolean answered;
+        boolean replied;
         /** True if the operation was removed from the history. */
         boolean refused;
 
@@ -136,9 +136,9 @@ public final class Linearizability<S> implements Invariant {
                 ClientEvent event = events.get(now);
                 if (event instanceof ClientEvent.Invoked) {
                     invoked(event, now);
-                } else if (event instanceof ClientEvent.Answered answer && hasMeaning(answer)) {
+                } else if (event instanceof ClientEvent.Replied response && hasMeaning(response)) {
                     Tracked operation = operations.get(event.operation());
-                    Verdict verdict = answered(operation, answer.reply(), now);
+                    Verdict verdict = replied(operation, response.reply(), now);
                     if (verdict == Verdict.NOT_LINEARIZABLE) {
                         return violation(cluster, event, operation);
                     }
@@ -149,8 +149,8 @@ public final class Linearizability<S> implements Invariant {
         }
 
         /** Returns false for the end of a session, and for a call that has failed, whose effect is unknown. */
-        private boolean hasMeaning(ClientEvent.Answered answer) {
-            return operations.containsKey(answer.operation()) && !(answer.error() && calls.get(answer.operation()));
+        private boolean hasMeaning(ClientEvent.Replied response) {
+            return operations.containsKey(response.operation()) && !(response.error() && calls.get(response.operation()));
         }
 
         private void invoked(ClientEvent event, int now) {
@@ -170,7 +170,7 @@ public final class Linearizability<S> implements Invariant {
 
         private void again(Tracked operation, int now) {
             Operation first = operation.invoked;
-            if (operation.refused && !operation.answered) {
+            if (operation.refused && !operation.replied) {
                 operation.refused = false;
                 operation.part.invoked(first);
             } else if (repeating) {
@@ -179,12 +179,12 @@ public final class Linearizability<S> implements Invariant {
             operation.copies++;
         }
 
-        private Verdict answered(Tracked operation, Reply answer, int now) {
-            Meaning meaning = operation.answered ? Meaning.UNKNOWN : replies.of(answer);
+        private Verdict replied(Tracked operation, Reply response, int now) {
+            Meaning meaning = operation.replied ? Meaning.UNKNOWN : replies.of(response);
             if (meaning == Meaning.RESULT) {
-                operation.answered = true;
+                operation.replied = true;
                 judged = true;
-                return operation.part.answered(operation.invoked.answered(now, answer));
+                return operation.part.replied(operation.invoked.replied(now, response));
             } else if (meaning == Meaning.REFUSAL && operation.copies == 1) {
                 operation.refused = true;
                 return operation.part.refused(operation.invoked);

@@ -49,7 +49,7 @@ final class LinearizationSearch<S> {
         UNKNOWN
     }
 
-    private record Configuration(BitSet answered, State<?> state) {}
+    private record Configuration(BitSet replied, State<?> state) {}
 
     /** A configuration on the current path, with the candidates known so far for the next operation. */
     private static final class Frame<S> {
@@ -63,7 +63,7 @@ final class LinearizationSearch<S> {
         final int inARow;
         /** The reads that directly follow the last operation. */
         final List<Entry> reads = new ArrayList<>(0);
-        final BitSet answered;
+        final BitSet replied;
         /** The position of the first answered operation that is not in the order. */
         int due;
         List<Entry> likely;
@@ -71,13 +71,13 @@ final class LinearizationSearch<S> {
         int tried;
 
         Frame(
-                Entry last, State<S> state, State<S> before, BitSet guesses, int inARow, BitSet answered, int due) {
+                Entry last, State<S> state, State<S> before, BitSet guesses, int inARow, BitSet replied, int due) {
             this.last = last;
             this.state = state;
             this.before = before;
             this.guesses = guesses;
             this.inARow = inARow;
-            this.answered = answered;
+            this.replied = replied;
             this.due = due;
         }
     }
@@ -124,7 +124,7 @@ final class LinearizationSearch<S> {
         enter(start());
         while (!path.isEmpty()) {
             Frame<S> frame = path.get(path.size() - 1);
-            if (frame.due == history.answered().size()) {
+            if (frame.due == history.replied().size()) {
                 return Verdict.LINEARIZABLE;
             }
             Entry next = next(frame);
@@ -140,26 +140,26 @@ final class LinearizationSearch<S> {
     }
 
     private Frame<S> start() {
-        BitSet answered = new BitSet();
+        BitSet replied = new BitSet();
         BitSet guesses = new BitSet();
         State<S> state = steps.initial();
         for (Entry entry : prefix) {
             if (entry.isPending()) {
                 guesses.set(entry.number());
             } else {
-                answered.set(entry.place());
+                replied.set(entry.place());
             }
             state = steps.after(state, entry.kind());
         }
-        return new Frame<>(null, state, null, guesses, 0, answered, 0);
+        return new Frame<>(null, state, null, guesses, 0, replied, 0);
     }
 
     private Frame<S> after(Frame<S> frame, Entry next) {
         State<S> state = steps.after(frame.state, next.kind());
         return next.isPending()
                 ? new Frame<>(next, state, frame.state, with(frame.guesses, next.number()), frame.inARow + 1,
-                        (BitSet) frame.answered.clone(), frame.due)
-                : new Frame<>(next, state, null, frame.guesses, 0, with(frame.answered, next.place()), frame.due);
+                        (BitSet) frame.replied.clone(), frame.due)
+                : new Frame<>(next, state, null, frame.guesses, 0, with(frame.replied, next.place()), frame.due);
     }
 
     private static BitSet with(BitSet set, int number) {
@@ -178,7 +178,7 @@ final class LinearizationSearch<S> {
     private void enter(Frame<S> frame) {
         read(frame);
         List<BitSet> known =
-                seen.computeIfAbsent(new Configuration(frame.answered, frame.state), c -> new ArrayList<>(1));
+                seen.computeIfAbsent(new Configuration(frame.replied, frame.state), c -> new ArrayList<>(1));
         for (BitSet guesses : known) {
             if (isWithin(guesses, frame.guesses)) {
                 return;
@@ -190,21 +190,21 @@ final class LinearizationSearch<S> {
 
     /** Appends all reads that may come next and have the correct reply. */
     private void read(Frame<S> frame) {
-        List<Entry> answered = history.answered();
+        List<Entry> replied = history.replied();
         int looked = -1;
         while (true) {
-            while (frame.answered.get(frame.due)) {
+            while (frame.replied.get(frame.due)) {
                 frame.due++;
             }
-            if (looked == frame.due || frame.due == answered.size()) {
+            if (looked == frame.due || frame.due == replied.size()) {
                 return;
             }
             looked = frame.due;
-            for (int i = looked; i < answered.size(); i++) {
-                Entry entry = answered.get(i);
+            for (int i = looked; i < replied.size(); i++) {
+                Entry entry = replied.get(i);
                 if (entry.isRead() && mayCome(frame, entry) && after(frame.state, entry) != null) {
                     frame.reads.add(entry);
-                    frame.answered.set(i);
+                    frame.replied.set(i);
                 }
             }
         }
@@ -212,9 +212,9 @@ final class LinearizationSearch<S> {
 
     private boolean mayCome(Frame<S> frame, Entry entry) {
         boolean isInOrder =
-                entry.isPending() ? frame.guesses.get(entry.number()) : frame.answered.get(entry.place());
+                entry.isPending() ? frame.guesses.get(entry.number()) : frame.replied.get(entry.place());
         return !isInOrder
-                && entry.operation().invokedAt() < history.answered().get(frame.due).operation().answeredAt();
+                && entry.operation().invokedAt() < history.replied().get(frame.due).operation().repliedAt();
     }
 
     private Entry next(Frame<S> frame) {
@@ -234,11 +234,11 @@ final class LinearizationSearch<S> {
     /** Returns the answered operations that change nothing, and the due operation. */
     private List<Entry> likely(Frame<S> frame) {
         List<Entry> likely = new ArrayList<>(2);
-        List<Entry> answered = history.answered();
-        Entry due = answered.get(frame.due);
+        List<Entry> replied = history.replied();
+        Entry due = replied.get(frame.due);
         Set<Kind> kinds = new HashSet<>(Set.of(due.kind()));
-        for (int i = frame.due + 1; i < answered.size(); i++) {
-            Entry entry = answered.get(i);
+        for (int i = frame.due + 1; i < replied.size(); i++) {
+            Entry entry = replied.get(i);
             if (mayCome(frame, entry) && kinds.add(entry.kind()) && leads(frame, entry) == frame.state) {
                 likely.add(entry);
             }
@@ -256,9 +256,9 @@ final class LinearizationSearch<S> {
     private List<Entry> others(Frame<S> frame) {
         List<Entry> leading = new ArrayList<>();
         List<Entry> rest = new ArrayList<>();
-        List<Entry> answered = history.answered();
-        Set<Kind> kinds = new HashSet<>(Set.of(answered.get(frame.due).kind()));
-        List<Entry> candidates = new ArrayList<>(answered.subList(frame.due + 1, answered.size()));
+        List<Entry> replied = history.replied();
+        Set<Kind> kinds = new HashSet<>(Set.of(replied.get(frame.due).kind()));
+        List<Entry> candidates = new ArrayList<>(replied.subList(frame.due + 1, replied.size()));
         candidates.addAll(history.pending());
         for (Entry entry : candidates) {
             if (mayCome(frame, entry) && kinds.add(entry.kind())) {
@@ -277,7 +277,7 @@ final class LinearizationSearch<S> {
             limited = true;
             return;
         }
-        (after(state, history.answered().get(frame.due)) == null ? rest : leading).add(entry);
+        (after(state, history.replied().get(frame.due)) == null ? rest : leading).add(entry);
     }
 
     /** Returns the state after an operation, or null if the guess before the operation made no difference. */

@@ -9,18 +9,18 @@ import java.util.Objects;
  * @param client the client that sent the command
  * @param command the text of the command
  * @param invokedAt the time when the command was first sent
- * @param answeredAt the time of the reply, or {@link #PENDING}
+ * @param repliedAt the time of the reply, or {@link #PENDING}
  * @param reply the reply, or null while the operation is pending
  */
-record Operation(String client, String command, int invokedAt, int answeredAt, Reply reply) {
+record Operation(String client, String command, int invokedAt, int repliedAt, Reply reply) {
     /** The time of a missing reply. The operation may take effect at any time, or never. */
     static final int PENDING = Integer.MAX_VALUE;
 
     Operation {
         Objects.requireNonNull(command, "command");
-        if (answeredAt <= invokedAt || (answeredAt == PENDING) != (reply == null)) {
+        if (repliedAt <= invokedAt || (repliedAt == PENDING) != (reply == null)) {
             throw new IllegalArgumentException("an operation must be answered after its invocation: " + client + " "
-                    + command + " from " + invokedAt + " to " + answeredAt + " answered " + reply);
+                    + command + " from " + invokedAt + " to " + repliedAt + " answered " + reply);
         }
     }
 
@@ -30,7 +30,7 @@ record Operation(String client, String command, int invokedAt, int answeredAt, R
     }
 
     /** Returns a copy with a reply. */
-    Operation answered(int at, Reply reply) {
+    Operation replied(int at, Reply reply) {
         return new Operation(client, command, invokedAt, at, reply);
     }
 
@@ -40,6 +40,6 @@ record Operation(String client, String command, int invokedAt, int answeredAt, R
     }
 
     boolean isPending() {
-        return answeredAt == PENDING;
+        return repliedAt == PENDING;
     }
 }

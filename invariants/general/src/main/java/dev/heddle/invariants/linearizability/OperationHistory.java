@@ -27,7 +27,7 @@ final class OperationHistory<S> {
 
     private final Model<S> model;
     private final Steps<S> steps;
-    private final List<Entry> answered = new ArrayList<>();
+    private final List<Entry> replied = new ArrayList<>();
     private final List<Entry> pending = new ArrayList<>();
     private int numbers;
 
@@ -40,12 +40,12 @@ final class OperationHistory<S> {
     static <S> OperationHistory<S> of(Model<S> model, List<Operation> operations) {
         OperationHistory<S> history = new OperationHistory<>(model);
         List<Operation> sorted = new ArrayList<>(operations);
-        sorted.sort(Comparator.comparingInt(Operation::answeredAt).thenComparingInt(Operation::invokedAt));
+        sorted.sort(Comparator.comparingInt(Operation::repliedAt).thenComparingInt(Operation::invokedAt));
         for (Operation operation : sorted) {
             if (operation.isPending()) {
                 history.invoked(operation);
             } else {
-                history.answered(history.numbers++, operation);
+                history.replied(history.numbers++, operation);
             }
         }
         return history;
@@ -56,14 +56,14 @@ final class OperationHistory<S> {
     }
 
     /** Adds the reply to an operation. It must be later than all other replies. */
-    Entry answered(Operation operation) {
+    Entry replied(Operation operation) {
         Entry before = refused(operation);
-        return answered(before == null ? numbers++ : before.number, operation);
+        return replied(before == null ? numbers++ : before.number, operation);
     }
 
-    private Entry answered(int number, Operation operation) {
-        Entry entry = new Entry(number, operation, Kind.of(operation), answered.size(), model.isRead(operation));
-        answered.add(entry);
+    private Entry replied(int number, Operation operation) {
+        Entry entry = new Entry(number, operation, Kind.of(operation), replied.size(), model.isRead(operation));
+        replied.add(entry);
         return entry;
     }
 
@@ -82,8 +82,8 @@ final class OperationHistory<S> {
     }
 
     /** Returns the answered operations, ordered by reply time. */
-    List<Entry> answered() {
-        return answered;
+    List<Entry> replied() {
+        return replied;
     }
 
     /** Returns the operations without a reply. */
@@ -94,7 +94,7 @@ final class OperationHistory<S> {
     /** Returns a new list of all operations, in invocation order. */
     List<Operation> operations() {
         List<Operation> all = new ArrayList<>();
-        answered.forEach(e -> all.add(e.operation));
+        replied.forEach(e -> all.add(e.operation));
         pending.forEach(e -> all.add(e.operation));
         all.sort(Comparator.comparingInt(Operation::invokedAt));
         return all;

@@ -39,8 +39,8 @@ final class Part<S> {
     }
 
     /** Adds the reply to a pending operation and checks if there is still a valid order. */
-    Verdict answered(Operation operation) {
-        return check(history.answered(operation));
+    Verdict replied(Operation operation) {
+        return check(history.replied(operation));
     }
 
     /** Removes an operation that had no effect and checks if there is still a valid order. */
@@ -94,11 +94,11 @@ final class Part<S> {
     Clause conflict() {
         List<Operation> conflict = minimalConflict();
         List<Integer> times =
-                conflict.stream().flatMap(o -> Stream.of(o.invokedAt(), o.answeredAt())).sorted().toList();
-        int others = history.answered().size() - conflict.size();
+                conflict.stream().flatMap(o -> Stream.of(o.invokedAt(), o.repliedAt())).sorted().toList();
+        int others = history.replied().size() - conflict.size();
         String operations = conflict.stream()
                 .map(o -> o.client() + " " + o.command() + " -> " + o.reply().text()
-                        + " [" + (times.indexOf(o.invokedAt()) + 1) + "-" + (times.indexOf(o.answeredAt()) + 1) + "]")
+                        + " [" + (times.indexOf(o.invokedAt()) + 1) + "-" + (times.indexOf(o.repliedAt()) + 1) + "]")
                 .collect(Collectors.joining(", "));
         return others == 0 ? Clause.value(operations) : Clause.of("%s; %s more completed", operations, others);
     }

@@ -39,13 +39,13 @@ class LinearizabilityTest {
     }
 
     private void tell(int operation, String answer) {
-        events.add(new ClientEvent.Answered(operation, "c" + operation, 1, answer));
+        events.add(new ClientEvent.Replied(operation, "c" + operation, 1, answer));
         Violation violation = checkHistory();
         assertNull(violation, () -> "false alarm: " + violation.detail());
     }
 
     private void breaks(int operation, String answer, String detail) {
-        events.add(new ClientEvent.Answered(operation, "c" + operation, 1, answer));
+        events.add(new ClientEvent.Replied(operation, "c" + operation, 1, answer));
         Violation violation = checkHistory();
         assertNotNull(violation, "missed");
         assertEquals(new Violation("linearizability", List.of("n2"), "", detail), violation.with(Evidence.NONE));
@@ -225,7 +225,7 @@ class LinearizabilityTest {
             List<Operation> history = RandomHistory.wild(random);
             // All timestamps are distinct.
             List<Operation> refused = history.stream().filter(o -> o.isPending() && random.nextInt(3) == 0)
-                    .map(o -> o.answered(o.invokedAt() + 10 * (1 + random.nextInt(500)), new Reply("refused")))
+                    .map(o -> o.replied(o.invokedAt() + 10 * (1 + random.nextInt(500)), new Reply("refused")))
                     .toList();
             broken += holds(history, refused, invariant) ? 0 : 1;
             holds(history, refused, invariant.withReads(Register::isRead));
@@ -247,15 +247,15 @@ class LinearizabilityTest {
                 events.add(new ClientEvent.Invoked(number[0], "c", 0, operation.command()));
             });
             if (!operation.isPending()) {
-                acts.put(operation.answeredAt(), () -> {
+                acts.put(operation.repliedAt(), () -> {
                     soFar.set(soFar.indexOf(operation.relaxed()), operation);
-                    events.add(new ClientEvent.Answered(number[0], "c", 1, operation.reply()));
+                    events.add(new ClientEvent.Replied(number[0], "c", 1, operation.reply()));
                 });
             }
             refused.stream().filter(r -> r.client().equals(operation.client()))
-                    .forEach(r -> acts.put(r.answeredAt(), () -> {
+                    .forEach(r -> acts.put(r.repliedAt(), () -> {
                         soFar.remove(operation);
-                        events.add(new ClientEvent.Answered(number[0], "c", 1, r.reply()));
+                        events.add(new ClientEvent.Replied(number[0], "c", 1, r.reply()));
                     }));
         }
         for (Runnable act : acts.values()) {

@@ -167,7 +167,7 @@ class LinearizationSearchTest {
             return false;
         }
         for (Operation next : left) {
-            boolean first = left.stream().noneMatch(o -> o.answeredAt() < next.invokedAt());
+            boolean first = left.stream().noneMatch(o -> o.repliedAt() < next.invokedAt());
             String after = new Register().step(state, next.command(), next.reply());
             List<Operation> rest = new ArrayList<>(left);
             rest.remove(next);
@@ -184,7 +184,7 @@ class LinearizationSearchTest {
         for (Entry placed : order) {
             Operation next = placed.operation();
             assertTrue(left.remove(next), () -> next + " is twice in the order of " + history);
-            assertTrue(left.stream().noneMatch(o -> o.answeredAt() < next.invokedAt()), history::toString);
+            assertTrue(left.stream().noneMatch(o -> o.repliedAt() < next.invokedAt()), history::toString);
             state = new Register().step(state, next.command(), next.reply());
             assertTrue(state != null, () -> next + " is not answered so in the order of " + history);
         }

@@ -35,12 +35,12 @@ final class RandomHistory {
             // All timestamps are distinct.
             int from = 10 * (100 * i - random.nextInt(500)) + i;
             int to = 10 * (100 * i + 1 + random.nextInt(500)) + i;
-            boolean answered = random.nextInt(answeredOf) > 0;
-            boolean happens = answered || random.nextBoolean();
+            boolean replied = random.nextInt(answeredOf) > 0;
+            boolean happens = replied || random.nextBoolean();
             String answer = Register.answer(state, command);
             state = happens ? Register.after(state, command) : state;
             String client = "c" + i;
-            operations.add(answered
+            operations.add(replied
                     ? new Operation(client, command, from, to, new Reply(changed(answer, random)))
                     : Operation.pending(client, command, from));
         }

@@ -38,7 +38,7 @@ final class Durability extends RaftProperty {
 
     /** An entry that a client was told is committed. */
     private static final class Promise {
-        final ClientEvent answer;
+        final ClientEvent response;
         final long index;
         final long entryTerm;
         final Object command;
@@ -48,8 +48,8 @@ final class Durability extends RaftProperty {
         /** The nodes that lacked the entry when last seen. */
         final BitSet lacking = new BitSet();
 
-        Promise(ClientEvent answer, long index, RaftView view) {
-            this.answer = answer;
+        Promise(ClientEvent response, long index, RaftView view) {
+            this.response = response;
             this.index = index;
             entryTerm = view.log().termAt(index);
             command = view.log().commandAt(index);
@@ -63,7 +63,7 @@ final class Durability extends RaftProperty {
 
         String text(Cluster cluster) {
             return Logs.text(entryTerm, command) + " at index " + index + ", which "
-                    + cluster.name(answer.node()) + " told " + answer.client() + " is committed";
+                    + cluster.name(response.node()) + " told " + response.client() + " is committed";
         }
     }
 
@@ -106,7 +106,7 @@ final class Durability extends RaftProperty {
         recordMembers(node, view.members());
         boolean recovered = crashed[node];
         crashed[node] = false;
-        Violation violation = readAnswers(cluster);
+        Violation violation = readReplies(cluster);
         answering[node] = view.incarnation();
         if (violation != null || promises.isEmpty()) {
             return violation;
@@ -128,12 +128,12 @@ final class Durability extends RaftProperty {
     }
 
     /** Records new replies to clients. */
-    private Violation readAnswers(Cluster cluster) {
+    private Violation readReplies(Cluster cluster) {
         List<ClientEvent> events = cluster.clients();
         Violation violation = null;
         while (seen < events.size() && violation == null) {
             ClientEvent event = events.get(seen++);
-            if (event instanceof ClientEvent.Answered && cluster.view(event.node()) instanceof RaftView view) {
+            if (event instanceof ClientEvent.Replied && cluster.view(event.node()) instanceof RaftView view) {
                 long index = acknowledged.applyAsLong(event.text());
                 violation = index == 0 ? null : promised(cluster, event, index, view);
             }
@@ -198,7 +198,7 @@ final class Durability extends RaftProperty {
         }
         String name = cluster.name(node);
         if (view.leader() && view.term() > promise.seenIn) {
-            return new Violation(ID, names(cluster, node, promise.answer.node()), "leader",
+            return new Violation(ID, names(cluster, node, promise.response.node()), "leader",
                     name + ", leader of term " + view.term() + ", lacks " + promise.text(cluster))
                     .showing(RaftView.LEADER, RaftView.TERM);
         }

@@ -40,7 +40,7 @@ final class History {
 
     /** Records a response to a client, which the monitor sees in the next step. */
     History tells(int node, String answer) {
-        cluster.clients.add(new ClientEvent.Answered(0, "c1", node - 1, answer));
+        cluster.clients.add(new ClientEvent.Replied(0, "c1", node - 1, answer));
         return this;
     }
 

@@ -288,7 +288,7 @@ final class RaftModel {
             }
         }
         for (long index = before + 1; index <= server.commit; index++) {
-            told.add(new ClientEvent.Answered(0, "c1", node, "committed " + index));
+            told.add(new ClientEvent.Replied(0, "c1", node, "committed " + index));
         }
     }
 

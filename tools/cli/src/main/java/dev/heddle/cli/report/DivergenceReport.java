@@ -22,8 +22,8 @@ record DivergenceReport(ScheduleFile file, Divergence divergence) {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("  expected: " + Shortened.line(divergence.expected()));
-        if (divergence.hindrance() != null) {
-            lines.add("  not possible: " + Shortened.line(divergence.hindrance()));
+        if (divergence.blockedReason() != null) {
+            lines.add("  not possible: " + Shortened.line(divergence.blockedReason()));
         }
         nearest().ifPresent(line -> lines.add("  did you mean: " + line));
         lines.add(divergence.pending().isEmpty() ? "  nothing was pending" : "  pending instead:");
@@ -40,7 +40,7 @@ record DivergenceReport(ScheduleFile file, Divergence divergence) {
                 .put("event", divergence.event())
                 .put("line", file.line(divergence.event()))
                 .put("expectedEvent", divergence.expected())
-                .put("hindrance", divergence.hindrance())
+                .put("hindrance", divergence.blockedReason())
                 .put("nearest", nearest().orElse(null))
                 .put("pending", shown())
                 .put("pendingCount", divergence.pending().size());

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 /** A search's result as JSON and as text. */
 public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
     private static final int FEW_EXECUTIONS = 1000;
-    private static final int MAX_CAUSES = 20;
+    private static final int MAX_SIGNATURES = 20;
 
     public Json json() {
         ScenarioFailure primary = result.primary().orElse(null);
@@ -41,7 +41,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("found", primary == null ? null : found(primary, new Json()))
                 .put("minimized", primary == null ? null : minimized(primary))
                 .put("violations", result.options().keepGoing() ? violations() : List.of())
-                .put("causes", tally().statistics().causes())
+                .put("causes", tally().statistics().signatures())
                 .put("refused", tally().statistics().texts(Remark.Topic.REFUSED))
                 .put("notCovered", result.notCovered())
                 .put("races", result.caveats().races())
@@ -127,7 +127,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         lines.addAll(result.reach());
         result.failures().stream().filter(failing -> failing.minimized() != null)
                 .forEach(failing -> lines.addAll(minimizedLines(failing)));
-        lines.addAll(causes());
+        lines.addAll(signatures());
         if (result.report() != null) {
             lines.add("report: " + text(result.report()));
         }
@@ -148,23 +148,23 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     /** Returns a table of all failure signatures, if the search continued after a failure. */
-    private List<String> causes() {
-        SortedMap<String, Long> counts = tally().statistics().causes();
+    private List<String> signatures() {
+        SortedMap<String, Long> counts = tally().statistics().signatures();
         if (!result.options().keepGoing() && !result.failures().isEmpty()) {
-            return result.failures().stream().map(failing -> failing.find().cause())
-                    .filter(cause -> !cause.isEmpty() && !result.plan().listed().isEmpty())
-                    .map(cause -> "its signature is not in the list of accepted failures: " + cause).toList();
+            return result.failures().stream().map(failing -> failing.original().signature())
+                    .filter(signature -> !signature.isEmpty() && !result.plan().listed().isEmpty())
+                    .map(signature -> "its signature is not in the list of accepted failures: " + signature).toList();
         }
         List<String> lines = new ArrayList<>(
                 counts.isEmpty() ? List.of() : List.of("executions  failure signature"));
         counts.keySet().stream()
-                .sorted(Comparator.comparing((String cause) -> fate(cause).isEmpty())
+                .sorted(Comparator.comparing((String signature) -> fate(signature).isEmpty())
                         .thenComparing(counts::get, Comparator.reverseOrder()))
-                .limit(MAX_CAUSES)
-                .forEach(cause -> lines.add(
-                        String.format(Locale.ROOT, "%,10d  %s%s", counts.get(cause), cause, fate(cause))));
-        if (counts.size() > MAX_CAUSES) {
-            lines.add("and " + Quantity.of(counts.size() - MAX_CAUSES) + " more: see 'causes' in summary.json");
+                .limit(MAX_SIGNATURES)
+                .forEach(signature -> lines.add(
+                        String.format(Locale.ROOT, "%,10d  %s%s", counts.get(signature), signature, fate(signature))));
+        if (counts.size() > MAX_SIGNATURES) {
+            lines.add("and " + Quantity.of(counts.size() - MAX_SIGNATURES) + " more: see 'causes' in summary.json");
         }
         return lines;
     }
@@ -173,9 +173,9 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
      * Returns a suffix for a failure signature: a note that it is accepted, the name of its saved schedule, or an empty
      * string.
      */
-    private String fate(String cause) {
-        return result.plan().accepts(cause) ? "  (accepted)" : result.failures().stream()
-                .filter(failing -> failing.find().cause().equals(cause) && failing.shortest() != null)
+    private String fate(String signature) {
+        return result.plan().accepts(signature) ? "  (accepted)" : result.failures().stream()
+                .filter(failing -> failing.original().signature().equals(signature) && failing.shortest() != null)
                 .map(failing -> "  (" + failing.shortest().getFileName() + ")").findFirst().orElse("");
     }
 
@@ -222,7 +222,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     private static String location(ScenarioFailure failing) {
         boolean confirmed = Boolean.TRUE.equals(failing.verification().confirmed());
         return String.format(Locale.ROOT, "  execution %,d, %s%s%s",
-                failing.find().execution(), failing.find().schedule().length(),
+                failing.original().execution(), failing.original().schedule().length(),
                 failing.schedule() == null ? "" : ", saved in " + text(failing.schedule().getParent()),
                 confirmed ? ", reproduced in a fresh JVM" : "");
     }
@@ -252,10 +252,10 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
 
     private static Json found(ScenarioFailure failing, Json object) {
         return object
-                .put("execution", failing.find().execution())
-                .put("deliveries", failing.find().schedule().deliveries())
-                .put("externals", failing.find().schedule().externals())
-                .put("length", failing.find().schedule().length())
+                .put("execution", failing.original().execution())
+                .put("deliveries", failing.original().schedule().deliveries())
+                .put("externals", failing.original().schedule().externals())
+                .put("length", failing.original().schedule().length())
                 .put("schedule", failing.schedule())
                 .put("verified", failing.verification().confirmed());
     }

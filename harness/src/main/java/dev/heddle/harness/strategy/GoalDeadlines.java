@@ -11,7 +11,7 @@ import java.util.List;
  * The deadlines of the goals in one recovery phase. A goal meets its deadline if it holds at some moment before the
  * deadline while nothing is pending. All goals are checked again when the recovery phase is over.
  */
-final class Deadlines {
+final class GoalDeadlines {
     private final List<Goal> goals;
     private final long beginNanos;
     private final long overNanos;
@@ -20,7 +20,7 @@ final class Deadlines {
     /** The goals that have not held yet and are due before the recovery phase is over, earliest first. */
     private final List<Goal> open = new ArrayList<>();
 
-    Deadlines(List<Goal> goals, long beginNanos, long overNanos) {
+    GoalDeadlines(List<Goal> goals, long beginNanos, long overNanos) {
         this.goals = goals;
         this.beginNanos = beginNanos;
         this.overNanos = overNanos;
