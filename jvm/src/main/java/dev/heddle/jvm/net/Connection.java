@@ -1,22 +1,18 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Impairments;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.world.Port;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * One end of a TCP connection. Bytes arrive in order, or the connection is reset, or its {@link NetworkPath} goes
@@ -28,17 +24,14 @@ import java.util.stream.Stream;
  */
 public final class Connection implements Impairments.Flow {
 
-    /** The number of unread bytes at which a writer has to wait. */
-    private static final int WINDOW_BYTES = 128 * 1024;
     private static final byte[] NO_DATA = {};
-    /** The idle time after which a middlebox may forget a connection. */
-    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     final InetSocketAddress local;
     final InetSocketAddress remote;
     /** The node at the other end, or null if that end is external or does not exist. */
     final Node peerNode;
 
+    final Transmitter transmitter;
     final Retransmission retransmission;
     final NetworkPath path;
     final DelayLine outgoing;
@@ -55,14 +48,10 @@ public final class Connection implements Impairments.Flow {
     Wiretap tap;
     final Port port;
     private final Node node;
-    private final Deque<ByteBuffer> received = new ArrayDeque<>();
+    private final ReceiveBuffer received = new ReceiveBuffer(this::wakeWriter);
     private Connection peer;
     private Supplier<Listener> listeners;
     private Runnable onChange = () -> {};
-    /** The number of bytes that the peer has written and this end has not read. */
-    private int unread;
-    /** The time at which this end last sent or received anything. */
-    private long usedNanos;
     private boolean established;
     /** True once the end of the peer's data has arrived. */
     private boolean inputEnded;
@@ -94,6 +83,7 @@ public final class Connection implements Impairments.Flow {
         this.peerNode = peerNode;
         local = addresses.local();
         remote = addresses.remote();
+        transmitter = new Transmitter(this);
         retransmission = new Retransmission(this, port);
         if (node != null && peerNode != null && peerNode != node) {
             node.usesTcp();
@@ -169,28 +159,10 @@ public final class Connection implements Impairments.Flow {
         retransmission.userTimeoutSeconds = (millis + 999L) / 1000;
     }
 
-    /** Returns the client's node if this connection is to a {@linkplain Node#isService service}, otherwise null. */
-    Node serviceClient() {
-        return server() != null && server().isService() ? client() : null;
-    }
-
-    /** Returns true if a wiretap labels the requests on this connection. */
-    boolean isTapped() {
-        return tap != null || peer != null && peer.tap != null;
-    }
-
-    /**
-     * Returns the endpoint that sends this end's segments. Each connection has its own endpoint, so the segments of
-     * different connections can overtake each other.
-     */
-    Endpoint endpoint() {
-        return port.endpoint(node, node.name() + "/tcp-" + local.getPort() + "-" + remote.getPort());
-    }
-
     /** Asks the other node to accept the connection. The listener is looked up when the request arrives. */
     void connect(Supplier<Listener> lookup) {
         listeners = lookup;
-        send(Segment.Kind.CONNECT, () -> {
+        transmitter.send(Segment.Kind.CONNECT, () -> {
             Listener listener = listeners.get();
             peer = new Connection(port, peerNode, node, new Addresses(remote, local), path);
             peer.peer = this;
@@ -198,82 +170,16 @@ public final class Connection implements Impairments.Flow {
                 peer.abort();
             } else {
                 peer.established = true;
-                peer.send(Segment.Kind.ACCEPT, () -> hear(() -> established = !reset));
+                peer.transmitter.send(Segment.Kind.ACCEPT, () -> hear(() -> established = !reset));
                 listener.accepts().accept(peer);
             }
         });
     }
 
-    private void send(Segment.Kind kind, Runnable arrives) {
-        boolean ends = kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET;
-        if (ends && !isExternal() && peerNode != null && !isRoutineEnd(kind)) {
-            StepNotes.note(Note.Kind.EVENT, () -> describeEnd(kind));
-        }
-        transmit(kind, () -> new Segment(this, kind, arrives), arrives);
-    }
-
-    private void transmit(Segment.Kind kind, Supplier<Segment> segment, Runnable arrives) {
-        usedNanos = port.nowNanos();
-        if (!port.impairments().reach(node, peerNode)) {
-            arrives.run();
-        } else if (!Segment.isOff(node) && passes(kind)) {
-            port.send(segment.get());
-        }
-    }
-
-    /**
-     * Returns true if the path lets a segment from this end through. Otherwise, starts retransmitting a dropped
-     * segment.
-     */
-    boolean passes(Segment.Kind kind) {
-        NetworkPath.State state = path.towards(peerNode);
-        if (state == NetworkPath.State.DARK) {
-            node.host().loseContact();
-            retransmit(kind);
-        }
-        return state == NetworkPath.State.CLEAR || state == NetworkPath.State.HUNG && isClient() && isOver()
-                && (kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET);
-    }
-
-    /** Retransmits an unacknowledged segment until this end gives up. */
-    void retransmit(Segment.Kind kind) {
-        if (kind != Segment.Kind.RESET) {
-            retransmission.begin(kind == Segment.Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
-        }
-    }
-
-    /** Returns true if the other machine would acknowledge a segment. */
-    boolean reachesPeer() {
-        return !Segment.isOff(peerNode) && path.towards(peerNode) != NetworkPath.State.DARK;
-    }
-
-    /**
-     * Stops all traffic without notifying either end. Keep-alive probes detect this only if the path drops segments.
-     */
-    void fallSilent(NetworkPath.State state) {
-        path.set(state);
-        Stream.of(this, peer).filter(end -> end != null && !end.isOver()).forEach(end -> {
-            end.node.host().loseContact();
-            if (state == NetworkPath.State.DARK && end.established) {
-                end.retransmission.begin(end.keepAlive.get());
-            }
-        });
-    }
-
-    /**
-     * Returns true if an {@linkplain Impairment#isImmediate immediate} impairment can affect this end, which must be
-     * the client's.
-     */
-    boolean isSubjectTo(Impairment immediate) {
-        return isClient() && established && !isOver() && path.isClear() && port.impairments().reach(node, peerNode)
-                && (immediate != Impairment.FORGET_IDLE
-                        || port.nowNanos() - Math.max(usedNanos, peer.usedNanos) >= IDLE_NANOS);
-    }
-
     @Override
     public void suffer(Impairment immediate) {
         if (immediate == Impairment.FORGET_IDLE) {
-            fallSilent(NetworkPath.State.DARK);
+            transmitter.fallSilent(NetworkPath.State.DARK);
         } else {
             abort();
         }
@@ -301,23 +207,6 @@ public final class Connection implements Impairments.Flow {
 
     boolean hasTimedOut() {
         return timedOut;
-    }
-
-    /** Returns true for the graceful close of a service, container or client connection. Explanations omit it. */
-    boolean isRoutineEnd(Segment.Kind kind) {
-        return kind == Segment.Kind.CLOSE && (serviceClient() != null || peerNode == node && isTapped()
-                || client() != null && client().isClient());
-    }
-
-    private Clause describeEnd(Segment.Kind kind) {
-        if (!established) {
-            return Clause.of(listeners == null ? "refuses a connection from %s" : "gives up connecting to %s",
-                    peerNode.name());
-        }
-        long idleSeconds = TimeUnit.NANOSECONDS.toSeconds(port.nowNanos() - usedNanos);
-        return Clause.of("closes its connection with %s%s%s", peerNode.name(),
-                kind == Segment.Kind.RESET ? Clause.of(" with a reset") : "",
-                idleSeconds > 0 ? Clause.of(", after %s without traffic", idleSeconds + "s") : "");
     }
 
     /** Applies an update from the peer, which proves that the peer is alive. */
@@ -349,7 +238,7 @@ public final class Connection implements Impairments.Flow {
 
     /** Returns true if {@link #write} would write something, or throw. */
     boolean isWritable() {
-        return established && peer.unread < WINDOW_BYTES || outputShutDown || isOver();
+        return established && peer.received.room() > 0 || outputShutDown || isOver();
     }
 
     /** Returns true if no more bytes can pass in either direction. */
@@ -359,11 +248,7 @@ public final class Connection implements Impairments.Flow {
 
     /** Returns the number of bytes that can be read now. */
     int available() {
-        return inputShutDown ? 0 : receivedBytes();
-    }
-
-    private int receivedBytes() {
-        return received.stream().mapToInt(ByteBuffer::remaining).sum();
+        return inputShutDown ? 0 : received.size();
     }
 
     /**
@@ -378,33 +263,19 @@ public final class Connection implements Impairments.Flow {
             resetReported = true;
             throw new SocketException(timedOut ? "Connection timed out" : "Connection reset");
         }
-        int before = into.position();
-        while (into.hasRemaining() && !received.isEmpty()) {
-            ByteBuffer next = received.element();
-            int count = Math.min(into.remaining(), next.remaining());
-            into.put(next.array(), next.position(), count);
-            if (!next.position(next.position() + count).hasRemaining()) {
-                received.remove();
-            }
-        }
-        makeRoom(into.position() - before);
-        return into.position() - before;
+        return received.read(into);
     }
 
-    private void makeRoom(int bytes) {
-        boolean wasFull = unread >= WINDOW_BYTES;
-        unread -= bytes;
-        if (wasFull && !peer.isExternal() && path.isClear()) {
+    private void wakeWriter() {
+        if (!peer.isExternal() && path.isClear()) {
             peer.onChange.run();
         }
     }
 
     /** Removes and returns all bytes that have arrived. */
     public byte[] takeBytes() {
-        ByteBuffer all = ByteBuffer.allocate(receivedBytes());
-        received.forEach(all::put);
-        received.clear();
-        makeRoom(all.capacity());
+        ByteBuffer all = ByteBuffer.allocate(received.size());
+        received.read(all);
         return all.array();
     }
 
@@ -430,7 +301,7 @@ public final class Connection implements Impairments.Flow {
         } else if (reset || outputShutDown) {
             throw new SocketException("Broken pipe");
         }
-        byte[] data = new byte[Math.min(from.remaining(), Math.max(0, WINDOW_BYTES - peer.unread))];
+        byte[] data = new byte[Math.min(from.remaining(), peer.received.room())];
         from.get(data);
         writeAll(data);
         return data.length;
@@ -447,15 +318,15 @@ public final class Connection implements Impairments.Flow {
             if (tap != null) {
                 tap.sent(data);
             }
-            peer.unread += data.length;
+            peer.received.reserve(data.length);
             Runnable arrives = () -> peer.receive(data);
             String name = tap == null ? reply : tap.request();
-            transmit(Segment.Kind.DATA, () -> Segment.ofData(this, data, name, arrives), arrives);
+            transmitter.transmit(Segment.Kind.DATA, () -> Segment.ofData(this, data, name, arrives), arrives);
         }
     }
 
     void receive(byte[] data) {
-        usedNanos = port.nowNanos();
+        transmitter.markUsed();
         if (closed) {
             port.log().notes().add(Note.Kind.EVENT, Clause.of("discards data sent to a closed connection"), "");
             abort();
@@ -463,7 +334,7 @@ public final class Connection implements Impairments.Flow {
             if (tap != null) {
                 tap.received(data);
             }
-            hear(() -> received.add(ByteBuffer.wrap(data)));
+            hear(() -> received.add(data));
         }
     }
 
@@ -488,7 +359,7 @@ public final class Connection implements Impairments.Flow {
 
     private void sendEnd() {
         if (!reset) {
-            send(Segment.Kind.CLOSE, () -> peer.change(() -> peer.inputEnded |= !peer.reset));
+            transmitter.send(Segment.Kind.CLOSE, () -> peer.change(() -> peer.inputEnded |= !peer.reset));
         }
     }
 
@@ -515,7 +386,7 @@ public final class Connection implements Impairments.Flow {
         if (!reset) {
             markReset();
             if (peerNode != null || peer != null) {
-                send(Segment.Kind.RESET, this::resetPeer);
+                transmitter.send(Segment.Kind.RESET, this::resetPeer);
             }
         }
     }
@@ -534,7 +405,7 @@ public final class Connection implements Impairments.Flow {
                 // A client retransmits its request until it receives a response. A sender whose bytes have filled the
                 // window keeps probing for space.
                 peer.retransmission.begin(!peer.established ? Retransmission.CONNECT
-                        : unread >= WINDOW_BYTES ? Retransmission.DATA : peer.keepAlive.get());
+                        : received.room() == 0 ? Retransmission.DATA : peer.keepAlive.get());
             }
         }
     }
@@ -544,7 +415,7 @@ public final class Connection implements Impairments.Flow {
         if (!established) {
             connect(listeners);
         } else {
-            send(Segment.Kind.DATA, () -> peer.receive(NO_DATA));
+            transmitter.send(Segment.Kind.DATA, () -> peer.receive(NO_DATA));
         }
     }
 

@@ -62,7 +62,7 @@ final class Retransmission {
             } else if (plan == CONNECT && connection.isEstablished()) {
                 plan = null;
                 begin(connection.keepAlive.get());
-            } else if (connection.reachesPeer()) {
+            } else if (connection.transmitter.reachesPeer()) {
                 plan = null;
                 connection.probe();
             } else if (total == giveUpSeconds) {

@@ -43,7 +43,7 @@ final class Segment extends Packet {
     private boolean call;
 
     Segment(Connection sender, Kind kind, Runnable arrives) {
-        super(sender.endpoint(), sender.peerNode.endpoint());
+        super(sender.transmitter.endpoint(), sender.peerNode.endpoint());
         this.sender = sender;
         this.kind = kind;
         this.arrives = arrives;
@@ -57,7 +57,7 @@ final class Segment extends Packet {
         segment.data = data;
         segment.http = line.lookingAt();
         segment.name = !segment.http ? name : line.group(1) != null ? line.group(1) : "HTTP " + line.group(2);
-        segment.call = sender.serviceClient() != null && (name != null || !sender.isTapped());
+        segment.call = sender.transmitter.serviceClient() != null && (name != null || !sender.transmitter.isTapped());
         return segment;
     }
 
@@ -79,7 +79,7 @@ final class Segment extends Packet {
         return sender.path.isClear() && switch (impairment) {
             case SPLIT_WRITE -> bytes && data.length > 1;
             case JOIN_WRITES, TRICKLE, CUT_OFF, BLACK_HOLE -> bytes;
-            case TRICKLE_REPLY, CUT_OFF_REPLY -> reply && sender.serviceClient() != null;
+            case TRICKLE_REPLY, CUT_OFF_REPLY -> reply && sender.transmitter.serviceClient() != null;
             case STALL_REPLY -> reply;
             case HANG -> bytes && sender.isClient();
             case LOSE_CONNECT -> kind == Kind.CONNECT;
@@ -101,7 +101,7 @@ final class Segment extends Packet {
 
     @Override
     public Node caller() {
-        return call ? sender.serviceClient() : super.caller();
+        return call ? sender.transmitter.serviceClient() : super.caller();
     }
 
     /** Returns true if a node has no power, so that it neither sends nor responds. */
@@ -116,7 +116,7 @@ final class Segment extends Packet {
             sender.peer().abort();
         } else if (hit != null) {
             suffer(hit);
-        } else if (sender.passes(kind)) {
+        } else if (sender.transmitter.passes(kind)) {
             noteEnd();
             sender.outgoing.add(0, arrives);
         } else {
@@ -139,11 +139,11 @@ final class Segment extends Packet {
             }
             case HANG, STALL_REPLY -> {
                 arrivesUpTo(hit.impairment() == Impairment.HANG ? 0 : cut);
-                sender.fallSilent(NetworkPath.State.HUNG);
+                sender.transmitter.fallSilent(NetworkPath.State.HUNG);
             }
             case LOSE_CONNECT, LOSE_CLOSE, BLACK_HOLE -> {
-                sender.fallSilent(NetworkPath.State.DARK);
-                sender.passes(kind);
+                sender.transmitter.fallSilent(NetworkPath.State.DARK);
+                sender.transmitter.passes(kind);
                 noteLoss();
             }
             default -> {
@@ -180,7 +180,7 @@ final class Segment extends Packet {
     }
 
     private void noteEnd() {
-        if (isEnd() && !sender.isRoutineEnd(kind) && !sender.peerNode.isService()) {
+        if (isEnd() && !sender.transmitter.isRoutineEnd(kind) && !sender.peerNode.isService()) {
             String end = !sender.isEstablished() ? "has failed" : kind == Kind.RESET ? "is reset" : "is closed";
             note(Note.Kind.ACTION,
                     Clause.of("learns that its connection with %s %s", sender.node().name(), Clause.of(end)));
@@ -209,10 +209,10 @@ final class Segment extends Packet {
 
     @Override
     protected void lost() {
-        if (kind == Kind.RESET || !sender.passes(kind)) {
+        if (kind == Kind.RESET || !sender.transmitter.passes(kind)) {
             return;
         } else if (isOff(sender.peerNode)) {
-            sender.retransmit(kind);
+            sender.transmitter.retransmit(kind);
         } else {
             sender.abort();
         }

@@ -86,7 +86,7 @@ public final class TcpNetwork implements Impairments.Sockets {
 
     @Override
     public List<Connection> flows(Impairment impairment) {
-        return connections.stream().filter(connection -> connection.isSubjectTo(impairment)).toList();
+        return connections.stream().filter(connection -> connection.transmitter.isSubjectTo(impairment)).toList();
     }
 
     @Override

@@ -1,0 +1,143 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.host.Impairment;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.world.Port;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The part of a {@link Connection} that sends its segments over the {@link NetworkPath}. */
+final class Transmitter {
+    /** The idle time after which a middlebox may forget a connection. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Connection connection;
+    private final Port port;
+    private final NetworkPath path;
+    private final Node node;
+    private final Node peerNode;
+    /** The time at which this end last sent or received anything. */
+    private long usedNanos;
+
+    Transmitter(Connection connection) {
+        this.connection = connection;
+        port = connection.port;
+        path = connection.path;
+        node = connection.node();
+        peerNode = connection.peerNode;
+    }
+
+    /** Restarts the idle time. */
+    void markUsed() {
+        usedNanos = port.nowNanos();
+    }
+
+    /**
+     * Returns the endpoint that sends this end's segments. Each connection has its own endpoint, so the segments of
+     * different connections can overtake each other.
+     */
+    Endpoint endpoint() {
+        return port.endpoint(node,
+                node.name() + "/tcp-" + connection.local.getPort() + "-" + connection.remote.getPort());
+    }
+
+    void send(Segment.Kind kind, Runnable arrives) {
+        boolean ends = kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET;
+        if (ends && node != null && peerNode != null && !isRoutineEnd(kind)) {
+            StepNotes.note(Note.Kind.EVENT, () -> describeEnd(kind));
+        }
+        transmit(kind, () -> new Segment(connection, kind, arrives), arrives);
+    }
+
+    void transmit(Segment.Kind kind, Supplier<Segment> segment, Runnable arrives) {
+        markUsed();
+        if (!port.impairments().reach(node, peerNode)) {
+            arrives.run();
+        } else if (!Segment.isOff(node) && passes(kind)) {
+            port.send(segment.get());
+        }
+    }
+
+    /**
+     * Returns true if the path lets a segment from this end through. Otherwise, starts retransmitting a dropped
+     * segment.
+     */
+    boolean passes(Segment.Kind kind) {
+        NetworkPath.State state = path.towards(peerNode);
+        if (state == NetworkPath.State.DARK) {
+            node.host().loseContact();
+            retransmit(kind);
+        }
+        return state == NetworkPath.State.CLEAR
+                || state == NetworkPath.State.HUNG && connection.isClient() && connection.isOver()
+                        && (kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET);
+    }
+
+    /** Retransmits an unacknowledged segment until this end gives up. */
+    void retransmit(Segment.Kind kind) {
+        if (kind != Segment.Kind.RESET) {
+            connection.retransmission.begin(kind == Segment.Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
+        }
+    }
+
+    /** Returns true if the other machine would acknowledge a segment. */
+    boolean reachesPeer() {
+        return !Segment.isOff(peerNode) && path.towards(peerNode) != NetworkPath.State.DARK;
+    }
+
+    /**
+     * Stops all traffic without notifying either end. Keep-alive probes detect this only if the path drops segments.
+     */
+    void fallSilent(NetworkPath.State state) {
+        path.set(state);
+        Stream.of(connection, connection.peer()).filter(end -> end != null && !end.isOver()).forEach(end -> {
+            end.node().host().loseContact();
+            if (state == NetworkPath.State.DARK && end.isEstablished()) {
+                end.retransmission.begin(end.keepAlive.get());
+            }
+        });
+    }
+
+    /**
+     * Returns true if an {@linkplain Impairment#isImmediate immediate} impairment can affect this end, which must be
+     * the client's.
+     */
+    boolean isSubjectTo(Impairment immediate) {
+        return connection.isClient() && connection.isEstablished() && !connection.isOver() && path.isClear()
+                && port.impairments().reach(node, peerNode)
+                && (immediate != Impairment.FORGET_IDLE
+                        || port.nowNanos() - Math.max(usedNanos, connection.peer().transmitter.usedNanos) >= IDLE_NANOS);
+    }
+
+    /** Returns the client's node if this connection is to a {@linkplain Node#isService service}, otherwise null. */
+    Node serviceClient() {
+        return connection.server() != null && connection.server().isService() ? connection.client() : null;
+    }
+
+    /** Returns true if a wiretap labels the requests on this connection. */
+    boolean isTapped() {
+        return connection.tap != null || connection.peer() != null && connection.peer().tap != null;
+    }
+
+    /** Returns true for the graceful close of a service, container or client connection. Explanations omit it. */
+    boolean isRoutineEnd(Segment.Kind kind) {
+        return kind == Segment.Kind.CLOSE && (serviceClient() != null || peerNode == node && isTapped()
+                || connection.client() != null && connection.client().isClient());
+    }
+
+    private Clause describeEnd(Segment.Kind kind) {
+        if (!connection.isEstablished()) {
+            return Clause.of(connection.isClient() ? "gives up connecting to %s" : "refuses a connection from %s",
+                    peerNode.name());
+        }
+        long idleSeconds = TimeUnit.NANOSECONDS.toSeconds(port.nowNanos() - usedNanos);
+        return Clause.of("closes its connection with %s%s%s", peerNode.name(),
+                kind == Segment.Kind.RESET ? Clause.of(" with a reset") : "",
+                idleSeconds > 0 ? Clause.of(", after %s without traffic", idleSeconds + "s") : "");
+    }
+}
