@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
 import dev.heddle.api.fuzz.ScenarioSupplier;
-import dev.heddle.scenarios.Losses;
+import dev.heddle.scenarios.apps.Losses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -103,7 +103,7 @@ class PromisesTest {
             """)
     void eachRoundIsJudgedAgain(String property, String system, String event, String expected) {
         Target target =
-                Rig.target(CLASSES, "Promises", 1, NetworkKind.FIFO, Map.of("property", property, "system", system));
+                Rig.target(CLASSES, "apps.Promises", 1, NetworkKind.FIFO, Map.of("property", property, "system", system));
         assertInstanceOf(Outcome.Passed.class, withSecondRound(target, "pause server 1s"));
         assertEquals(expected,
                 assertInstanceOf(Outcome.Violated.class, withSecondRound(target, event)).violation().invariant());
@@ -119,7 +119,7 @@ class PromisesTest {
     }
 
     private static String verdict(String property, String system, String kind, int executions) {
-        Target target = Rig.target(CLASSES, "Promises", 1, NetworkKind.FIFO,
+        Target target = Rig.target(CLASSES, "apps.Promises", 1, NetworkKind.FIFO,
                 Map.of("property", property, "system", system, "kind", kind));
         RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED)
                 .withLimits(target.preferences().limits());

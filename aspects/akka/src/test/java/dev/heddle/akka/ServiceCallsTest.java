@@ -11,7 +11,7 @@ class ServiceCallsTest {
 
     @Test
     void anAnswerIsAnEvent() {
-        try (Rig rig = Rig.of("Paying", "").run(Script.start().command("pay"))) {
+        try (Rig rig = Rig.of("apps.Paying", "").run(Script.start().command("pay"))) {
             assertEquals(List.of("charged 3 of 3"), rig.responses());
             assertEquals(List.of("c1 -> n1: pay", "run n1 callback of Payments.charge(3)"), rig.events());
             // The stand-in is reset for each execution.
@@ -21,7 +21,7 @@ class ServiceCallsTest {
 
     @Test
     void anAnswerCanBeLostAfterTheCallTookEffect() {
-        try (Rig rig = Rig.of("Paying", "").run(Script.start().hold().command("pay")
+        try (Rig rig = Rig.of("apps.Paying", "").run(Script.start().hold().command("pay")
                 .follow("deliver c1 -> n1 pay #1").follow("throw n1 during " + ANSWER))) {
             assertEquals(List.of("no reply of 3"), rig.responses());
             assertEquals(List.of(), rig.failures());
@@ -30,7 +30,7 @@ class ServiceCallsTest {
 
     @Test
     void aStandInWithoutAProxyIsResetForEachExecution() {
-        try (Rig rig = Rig.of("Paying", "direct")) {
+        try (Rig rig = Rig.of("apps.Paying", "direct")) {
             assertEquals(List.of("charged 3 of 3"), rig.run(Script.start().command("pay")).responses());
             assertEquals(List.of("charged 3 of 3"), rig.run(Script.start().command("pay")).responses());
         }

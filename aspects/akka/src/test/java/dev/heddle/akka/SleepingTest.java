@@ -21,7 +21,7 @@ class SleepingTest {
 
     @Test
     void sleepsAsLatencyInSimulatedTime() throws Exception {
-        assertEquals(new Verdict(0, ""), Verdict.of("Gossip", Map.of()));
+        assertEquals(new Verdict(0, ""), Verdict.of("apps.Gossip", Map.of()));
     }
 
     @Test

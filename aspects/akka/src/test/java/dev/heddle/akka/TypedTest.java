@@ -182,7 +182,7 @@ class TypedTest {
     /** Only the till ever receives commands, and each command carries its reply address. */
     @Test
     void commandsGoToSelectedNodesWithAReplyAddress() {
-        Target target = Rig.target("TypedTill", 2, NetworkKind.FIFO, Map.of());
+        Target target = Rig.target("apps.TypedTill", 2, NetworkKind.FIFO, Map.of());
         FuzzSettings settings = new FuzzSettings(target.workload(), 2, 9, Set.of(), Map.of());
         try (Coordinator coordinator = new Coordinator(target, List.of(), RunOptions.on(NetworkKind.FIFO))) {
             int commands = 0;

@@ -8,7 +8,7 @@ import dev.heddle.api.Scenario;
 import java.time.Duration;
 
 /** An actor that passes a request to itself forever, so that a recovery phase never finishes. */
-final class Livelock {
+public final class Livelock {
     private static final class Forwarder extends AbstractActor {
         @Override
         public Receive createReceive() {

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Two nodes, only one of which exposes its state, and a property that fails at the end of every execution. */
-final class PartlyHidden {
+public final class PartlyHidden {
     private static final class Idle extends AbstractActor {
         @Override
         public Receive createReceive() {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The exit code and output of a command run in this JVM. */
-record CliRun(int exit, String out, String err) {
+public record CliRun(int exit, String out, String err) {
     /** The seed of the runs that name none. No test draws its seed. */
     static final long SEED = 1;
 
@@ -47,30 +47,30 @@ record CliRun(int exit, String out, String err) {
     }
 
     /** Runs the program with the toy target. */
-    static CliRun toy(String... arguments) {
+    public static CliRun toy(String... arguments) {
         return with(ToyMain.catalog(), new ReplayingHere(ToyMain.class, ToyMain.catalog()), arguments);
     }
 
     /** Fuzzes the toy target, and saves the results in a directory. */
-    static CliRun fuzzToy(Path out, String... options) {
+    public static CliRun fuzzToy(Path out, String... options) {
         return toy(Stream.concat(Stream.of("fuzz", "toy", "--out", out.toString()), Stream.of(options))
                 .toArray(String[]::new));
     }
 
     /** Runs the program with the bundled targets. */
-    static CliRun distribution(String... arguments) {
+    public static CliRun distribution(String... arguments) {
         return with(DISTRIBUTION, new FreshJvm(Main.class.getName()), arguments);
     }
 
     /** Runs the program with the scenarios of these tests on the classpath. */
-    static CliRun withTestClasses(String... arguments) {
+    public static CliRun withTestClasses(String... arguments) {
         return with(DISTRIBUTION, new ReplayingHere(Main.class, DISTRIBUTION),
                 Stream.concat(Stream.of(arguments), Stream.of("--classpath", "target/test-classes"))
                         .toArray(String[]::new));
     }
 
     /** Fuzzes a scenario of the package {@code dev.heddle.cases}, with more options that are separated by spaces. */
-    static CliRun fuzzCase(String scenario, Path out, String options) {
+    public static CliRun fuzzCase(String scenario, Path out, String options) {
         Stream<String> usual = Stream.of("fuzz", "dev.heddle.cases." + scenario, "--seed", "1", "--jobs", "1",
                 "--out", out.toString());
         return withTestClasses(Stream.concat(usual, Stream.of(options.split(" "))).toArray(String[]::new));
@@ -97,16 +97,16 @@ record CliRun(int exit, String out, String err) {
     }
 
     /** Parses standard output as a single JSON object. */
-    Map<?, ?> json() {
+    public Map<?, ?> json() {
         return (Map<?, ?>) json(out);
     }
 
     /** Returns the lines of the explanation of a run with {@code --json}. */
-    List<String> explanation() {
+    public List<String> explanation() {
         return ((List<?>) json().get("explanation")).stream().map(String.class::cast).toList();
     }
 
-    static Object json(String text) {
+    public static Object json(String text) {
         try (JsonParser parser = new JsonFactory().createParser(text)) {
             parser.nextToken();
             Object value = value(parser);

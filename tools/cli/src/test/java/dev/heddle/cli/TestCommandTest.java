@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
-class TestCommandTest {
+public class TestCommandTest {
     /** The jars of JUnit 5, without its launcher. */
-    static final String JUNIT = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+    public static final String JUNIT = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(jar -> jar.matches(".*(junit-jupiter|junit-platform-(engine|commons)|opentest4j)[^/]*\\.jar"))
             .collect(Collectors.joining(File.pathSeparator));
 

@@ -1,8 +1,9 @@
-package dev.heddle.cli;
+package dev.heddle.cli.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.cli.CliRun;
 import dev.heddle.runner.process.ExitCode;
 import java.io.File;
 import java.nio.file.Path;

@@ -1,10 +1,11 @@
-package dev.heddle.cli;
+package dev.heddle.cli.scenario;
 
 import static dev.heddle.cli.CliRun.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.cli.CliRun;
 import dev.heddle.explanationfiles.ExplanationFile;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.heddle.scenarios;
+package dev.heddle.scenarios.apps;
 
 import static dev.heddle.api.Fault.CRASH;
 import static dev.heddle.api.Property.acknowledgedCommandsSurvive;

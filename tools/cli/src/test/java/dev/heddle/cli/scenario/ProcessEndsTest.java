@@ -1,7 +1,8 @@
-package dev.heddle.cli;
+package dev.heddle.cli.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.cli.CliRun;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,11 @@
-package dev.heddle.cases;
+package dev.heddle.cases.verdict;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.cases.Livelock;
+import dev.heddle.cases.PartlyHidden;
 import dev.heddle.examples.Bundled;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;

@@ -1,10 +1,11 @@
-package dev.heddle.cli;
+package dev.heddle.cli.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.cases.TwoVersions;
+import dev.heddle.cli.CliRun;
 import dev.heddle.runner.process.ExitCode;
 import java.io.File;
 import java.io.IOException;

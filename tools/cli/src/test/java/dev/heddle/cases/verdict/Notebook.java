@@ -1,4 +1,4 @@
-package dev.heddle.cases;
+package dev.heddle.cases.verdict;
 
 import static dev.heddle.api.Fault.CRASH;
 import static dev.heddle.api.Fault.SCALE_OUT;

@@ -1,4 +1,4 @@
-package dev.heddle.cases;
+package dev.heddle.cases.verdict;
 
 import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.akka.Actors.node;

@@ -1,4 +1,4 @@
-package dev.heddle.scenarios;
+package dev.heddle.scenarios.apps;
 
 import static dev.heddle.api.akka.Actors.node;
 
