@@ -150,8 +150,9 @@ final class DeadlockDetector {
         return threads.stream().mapToInt(thread -> thread.suspensions).sum();
     }
 
-    private static String location(SimulatedThread thread) {
-        return Frames.ofApplication(thread.carrier.thread).stream().findFirst().map(at -> " at " + at).orElse("");
+    private static Clause location(SimulatedThread thread) {
+        return Frames.ofApplication(thread.carrier.thread).stream().findFirst().map(at -> Clause.of(" at %s", at))
+                .orElse(Clause.NONE);
     }
 
     private void report(List<SimulatedThread> threads, String kind, Clause description) {

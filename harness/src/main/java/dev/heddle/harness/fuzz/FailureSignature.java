@@ -1,6 +1,7 @@
 package dev.heddle.harness.fuzz;
 
 import dev.heddle.harness.event.At;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
@@ -10,9 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * The facts that distinguish the failures of a scenario or test from each other. Heddle cannot prove
- * that two failures are the same bug, so a signature includes everything that is likely to differ between bugs. If
- * possible, it uses a violation's evidence rather than its description, so that a list of accepted failures survives a
- * rewording.
+ * that two failures are the same bug, so a signature includes everything that is likely to differ between bugs.
+ * It uses a violation's evidence, never its description, so that a list of accepted failures survives a rewording.
  *
  * @param kind the property, or the class of the exception
  * @param locations the source locations, or the kind of step that broke the property
@@ -34,11 +34,9 @@ public record FailureSignature(String kind, List<String> locations, List<String>
      * @param step the kind of message, timer or task that was handled last; empty if it does not matter
      */
     static FailureSignature of(Violation violation, String step, Schedule schedule) {
-        List<String> evidence = stableParts(violation.evidence().values());
-        // If the evidence contains no names, use the description, so that an accepted failure does not hide a different
-        // one.
-        boolean hasNames = evidence.stream().flatMapToInt(String::chars).anyMatch(Character::isLetter);
-        List<String> values = hasNames ? evidence : stableParts(List.of(violation.detail()));
+        Evidence evidence = violation.evidence();
+        List<String> values =
+                stableParts(Stream.concat(evidence.values().stream(), evidence.identifiers().stream()).toList());
         return violation.kind().contains("@") && !violation.kind().endsWith(Violation.NOWHERE)
                 ? new FailureSignature(violation.shape(), List.of(), values, List.of())
                 : new FailureSignature(violation.shape(), stableParts(List.of(step)), values, faults(schedule));

@@ -11,13 +11,19 @@ import java.util.List;
  * @param values the names of the fields and the values that show the violation
  * @param subjects the values that were lost, duplicated or otherwise mishandled
  * @param operation the number of the client's operation that has no reply, or -1
+ * @param identifiers further names that distinguish one bug from another, but select no steps
  */
-public record Evidence(List<String> values, List<String> subjects, int operation) {
+public record Evidence(List<String> values, List<String> subjects, int operation, List<String> identifiers) {
     public static final Evidence NONE = new Evidence(List.of(), List.of(), -1);
 
     public Evidence {
         values = values.stream().map(StableText::of).map(Secrets::mask).toList();
         subjects = subjects.stream().map(Secrets::mask).toList();
+        identifiers = identifiers.stream().map(StableText::of).map(Secrets::mask).toList();
+    }
+
+    public Evidence(List<String> values, List<String> subjects, int operation) {
+        this(values, subjects, operation, List.of());
     }
 
     /** Returns the values and subjects of a description. */

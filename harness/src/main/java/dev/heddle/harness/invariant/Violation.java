@@ -75,6 +75,11 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
         return with(new Evidence(List.of(values), List.of(), -1));
     }
 
+    /** Returns a copy with the given {@linkplain Evidence#identifiers identifiers}. */
+    public Violation identifiedBy(List<String> identifiers) {
+        return with(new Evidence(evidence().values(), evidence().subjects(), evidence().operation(), identifiers));
+    }
+
     /** Returns a copy with different wording for the same facts. */
     public Violation withWords(String detail, String advice) {
         return new Violation(invariant, nodes, kind, new Description(detail, advice, evidence()));

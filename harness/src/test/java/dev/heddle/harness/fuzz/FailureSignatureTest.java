@@ -66,10 +66,17 @@ class FailureSignatureTest {
     }
 
     @Test
-    void theDescriptionTellsViolationsWithoutEvidenceApart() {
-        String lost = signature(Violation.of("paid", List.of(), "order 7 was lost"), "Pay");
-        assertEquals(lost, signature(Violation.of("paid", List.of(), "order 12 was lost"), "Pay"));
-        assertNotEquals(lost, signature(Violation.of("paid", List.of(), "order 7 was charged twice"), "Pay"));
+    void theWordingDoesNotMatterWithoutEvidence() {
+        assertEquals(signature(Violation.of("paid", List.of(), "the property does not hold"), "Pay"),
+                signature(Violation.of("paid", List.of(), "the property is false"), "Pay"));
+    }
+
+    @Test
+    void identifiersTellViolationsApart() {
+        Violation unpaid = Violation.of("paid", List.of(), "the property does not hold");
+        String lost = signature(unpaid.identifiedBy(List.of("order 7 was lost")), "Pay");
+        assertEquals(lost, signature(unpaid.identifiedBy(List.of("order 12 was lost")), "Pay"));
+        assertNotEquals(lost, signature(unpaid.identifiedBy(List.of("order 7 was charged twice")), "Pay"));
     }
 
     @Test

@@ -67,11 +67,13 @@ enum BuiltInInvariant implements Invariant {
     }
 
     private Violation check(Deadlock found) {
-        return found == null ? null : new Violation(id, found.nodes(), found.kind(), found.description().words());
+        return found == null ? null : new Violation(id, found.nodes(), found.kind(), found.description().words())
+                .identifiedBy(found.description().values());
     }
 
     private Violation check(DataRace race) {
         return race == null ? null : new Violation(id, List.of(race.node()), race.locations(),
-                new Violation.Description(race.description(), String.join("\n", race.details()), Evidence.NONE));
+                new Violation.Description(race.description(), String.join("\n", race.details()), Evidence.NONE))
+                .identifiedBy(List.of(race.id()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.kafka;
 
 import dev.heddle.api.kafka.KafkaRecord;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.system.property.NodeDownException;
 import java.nio.ByteBuffer;
@@ -120,7 +121,7 @@ final class PartitionLog {
      */
     List<KafkaRecord> records(boolean withOpen) {
         if (leader == null) {
-            throw new NodeDownException(List.of(), name + " has no leader");
+            throw new NodeDownException(List.of(), Clause.of("%s has no leader", name));
         }
         return withOpen ? notAborted : committed;
     }

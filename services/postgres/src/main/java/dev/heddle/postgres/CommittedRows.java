@@ -2,6 +2,7 @@ package dev.heddle.postgres;
 
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.lockstep.LockstepService;
 import dev.heddle.lockstep.ProcessTree;
@@ -94,7 +95,7 @@ public final class CommittedRows {
         }
         if (cached.result.error().isPresent()) {
             throw new NodeDownException(List.of(),
-                    "the query '" + sql + "' failed: " + cached.result.error().get());
+                    Clause.of("the query '%s' failed: %s", sql, cached.result.error().get()));
         }
         return cached.result.rows();
     }

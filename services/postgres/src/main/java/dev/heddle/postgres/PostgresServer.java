@@ -2,6 +2,7 @@ package dev.heddle.postgres;
 
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.net.Connection;
@@ -108,7 +109,7 @@ public final class PostgresServer {
     public CommittedRows reader() {
         if (service == null || !service.isServing()) {
             throw new NodeDownException(List.of(host == null ? PRODUCT : host.owner().name()),
-                    "PostgreSQL is not running");
+                    Clause.of("%s is not running", "PostgreSQL"));
         }
         return reader;
     }

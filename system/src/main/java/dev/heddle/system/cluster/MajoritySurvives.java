@@ -116,7 +116,7 @@ public record MajoritySurvives(String id, Definition scenario) implements Invari
                     ? null
                     : Violation.of(id, removed, cluster.name(by) + " removes " + String.join(", ", removed) + " ("
                             + downing.decision() + ") from a healthy majority: " + group.size() + " of " + all
-                            + " nodes were always connected");
+                            + " nodes were always connected").identifiedBy(List.of(downing.decision()));
         }
     }
 }

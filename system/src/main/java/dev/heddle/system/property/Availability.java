@@ -85,7 +85,7 @@ record Availability(Definition scenario, Duration limit,
                     .filter(name -> now - Math.max(calmSinceNanos, singletons.get(name)) > limit.toNanos()).findFirst()
                     .map(name -> new Violation(id(), List.of(), "singleton", "the singleton " + name
                             + " has not run for " + Form.seconds(limit.toNanos())
-                            + ", although a majority of the nodes were healthy"))
+                            + ", although a majority of the nodes were healthy").identifiedBy(List.of(name)))
                     .orElse(null);
         }
 
