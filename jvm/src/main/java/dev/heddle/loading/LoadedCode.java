@@ -35,12 +35,27 @@ final class LoadedCode implements CodeUnderTest {
     private final ClassPath classPath;
     private final Scopes scopes;
     private final Set<String> libraries = new ConcurrentSkipListSet<>();
+    /** The libraries that earlier scenarios have loaded. Their use by the current scenario may go unnoticed. */
+    private final Set<String> inherited = new ConcurrentSkipListSet<>();
     private final Map<Path, String> jarNames = new ConcurrentHashMap<>();
     private final Queue<LoadedCode> programs = new ConcurrentLinkedQueue<>();
+    private String scenario = "";
 
     LoadedCode(ClassPath classPath, Scopes scopes) {
         this.classPath = classPath;
         this.scopes = scopes;
+    }
+
+    /** Resets the coverage, and attributes the libraries that are loaded from now on to the given scenario. */
+    void beginScenario(String name) {
+        reset();
+        if (!name.equals(scenario)) {
+            scenario = name;
+            withPrograms().forEach(code -> {
+                inherited.addAll(code.libraries);
+                code.libraries.clear();
+            });
+        }
     }
 
     /** Records a new class. Must be called outside of any simulation. */
@@ -162,7 +177,10 @@ final class LoadedCode implements CodeUnderTest {
 
     @Override
     public List<Remark> remarks() {
-        return withPrograms().flatMap(code -> code.libraries.stream()).distinct()
+        List<String> own = withPrograms().flatMap(code -> code.libraries.stream()).distinct().toList();
+        Stream<String> uncertain =
+                inherited.stream().filter(name -> !own.contains(name)).map(name -> name + " (if the scenario uses it)");
+        return Stream.concat(own.stream(), uncertain)
                 .map(name -> new Remark(Remark.Topic.NOT_PREEMPTED, name)).toList();
     }
 }

@@ -222,6 +222,11 @@ public final class TargetClassPath implements AutoCloseable {
         return loader;
     }
 
+    /** Starts to record the {@link #code} that a scenario reaches. */
+    public void beginScenario(String name) {
+        loader.code.beginScenario(name);
+    }
+
     public CodeUnderTest code() {
         return loader.code;
     }

@@ -62,7 +62,7 @@ public final class ScenarioSource implements TargetSource {
      * @param scenario the name of a class with a single scenario, or {@code CLASS#METHOD}
      */
     public static TargetFactory factory(TargetClassPath targetPath, String scenario) {
-        targetPath.code().reset();
+        targetPath.beginScenario(scenario);
         String[] parts = scenario.split("#", 2);
         String method = parts.length == 1 ? "" : parts[1];
         try {

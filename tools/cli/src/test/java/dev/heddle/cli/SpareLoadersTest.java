@@ -2,10 +2,12 @@ package dev.heddle.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.core.JsonToken;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticState;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.ScenarioSource;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
@@ -36,6 +38,19 @@ class SpareLoadersTest {
             assertEquals(List.of(), List.copyOf(spare));
             source.close();
             assertEquals(List.of(classes), List.copyOf(spare));
+        }
+    }
+
+    @Test
+    void aLibraryOfAnEarlierScenarioIsMarkedAsUncertain() throws URISyntaxException {
+        Path jar = Path.of(JsonToken.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        try (TargetClassPath shared = TargetClassPath.open(List.of(CLASSES.get(0), jar), getClass().getClassLoader())) {
+            shared.beginScenario("first");
+            shared.load(JsonToken.class.getName());
+            shared.beginScenario("first");
+            assertEquals(jar.getFileName().toString(), shared.code().remarks().get(0).text());
+            shared.beginScenario("second");
+            assertEquals(jar.getFileName() + " (if the scenario uses it)", shared.code().remarks().get(0).text());
         }
     }
 
