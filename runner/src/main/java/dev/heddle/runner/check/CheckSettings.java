@@ -81,7 +81,8 @@ public final class CheckSettings implements Fuzzer {
      */
     public List<TestCase> cases(
             ScenarioName scenario, Class<?> caller, CallingTest test, UnaryOperator<String> properties) {
-        SimulatedJvm.requireOutside("runs a scenario", "simulations cannot be nested, so run it as a plain test");
+        SimulatedJvm.requireOutside("calls Heddle.fuzz", "simulations cannot be nested, and your normal test run"
+                + " already fuzzes this scenario; exclude the test from this run, or set acceptUnsupported");
         LoadedScenario loaded = new LoadedScenario(scenario.id(), caller);
         SettingValues ofBuild = BuildProperties.ofThisJvm(properties);
         boolean foreign = ofBuild.find(Settings.SCHEDULE).filter(file -> !isOwn(file, scenario, caller)).isPresent();

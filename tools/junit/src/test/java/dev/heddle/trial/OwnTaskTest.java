@@ -50,6 +50,7 @@ class OwnTaskTest {
                 verdicts.stream().map(TestVerdict::outcome).toList(), verdicts::toString);
         assertTrue(verdicts.stream().allMatch(verdict -> verdict.lines().toString().contains("cannot be nested")),
                 verdicts::toString);
+        assertTrue(verdicts.get(0).lines().toString().contains("exclude the test"), verdicts::toString);
     }
 
     @Test
