@@ -76,7 +76,8 @@ class SpaceTimeTest {
         assertEquals(List.of(new FieldChange("parcels", null, "0"), new FieldChange("last", null, "none")),
                 changes(execution.steps().get(0)));
         assertEquals(
-                List.of(new ClientReply("n1", "c1", "passed on")), execution.steps().get(3).record().output().replies());
+                List.of(new ClientReply("n1", "c1", "passed on")),
+                execution.steps().get(3).record().output().replies());
         assertEquals(List.of(new FieldChange("parcels", "0", "1"), new FieldChange("last", "none", "Parcel{go}")),
                 changes(last(execution)));
         int parcel = message(execution, "Parcel{go}");

@@ -103,7 +103,8 @@ class PromisesTest {
             """)
     void eachRoundIsJudgedAgain(String property, String system, String event, String expected) {
         Target target =
-                Rig.target(CLASSES, "apps.Promises", 1, NetworkKind.FIFO, Map.of("property", property, "system", system));
+                Rig.target(CLASSES, "apps.Promises", 1, NetworkKind.FIFO,
+                        Map.of("property", property, "system", system));
         assertInstanceOf(Outcome.Passed.class, withSecondRound(target, "pause server 1s"));
         assertEquals(expected,
                 assertInstanceOf(Outcome.Violated.class, withSecondRound(target, event)).violation().invariant());

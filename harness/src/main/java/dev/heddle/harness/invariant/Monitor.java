@@ -39,7 +39,8 @@ public interface Monitor {
      * Checks the cluster when an execution or a round has ended without a violation. Also called if the monitor is
      * still waiting at the {@linkplain Invariant#within deadline} of its invariant.
      *
-     * @param afterRecovery true if the execution had a complete recovery phase, so that whatever has not happened yet never will
+     * @param afterRecovery true if the execution had a complete recovery phase, so that whatever has not happened
+     *     yet never will
      * @return the violation, or null if the invariant holds
      */
     default Violation atEnd(Cluster cluster, boolean afterRecovery) {

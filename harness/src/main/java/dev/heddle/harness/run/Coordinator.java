@@ -177,7 +177,8 @@ public final class Coordinator implements AutoCloseable {
         /** Runs the final checks. If they pass and the execution continues, chooses the next action. */
         private Outcome roundEnded() {
             Outcome result = ended(strategy);
-            if (!(result instanceof Outcome.Passed && strategy.completed() && world.recoveryPhase().isFollowed()) || stuck) {
+            if (!(result instanceof Outcome.Passed && strategy.completed() && world.recoveryPhase().isFollowed())
+                    || stuck) {
                 return result;
             }
             monitors.endRound();

@@ -112,7 +112,8 @@ public final class ScheduleReplay implements Strategy {
                     late ? "its timestamp is in the past"
                             : early ? "the system is not ready yet"
                                     : forbidden ? "the scenario has serverFaults(0)" : BlockedReason.of(event, world);
-            divergence = new Divergence(next, event.line(), blockedReason, world.simulated() ? List.of() : pending(world));
+            divergence =
+                    new Divergence(next, event.line(), blockedReason, world.simulated() ? List.of() : pending(world));
         } else if (action == null) {
             skipped.add(next);
         } else if (strict && event.delivery() != null && !(action instanceof Pending)) {

@@ -91,7 +91,8 @@ class SearchOfBrokenTargetTest {
         FailingExecution failing = result.failures().get(0);
         assertEquals(0, failing.execution());
         assertEquals(2, failing.schedule().events().size(), "it ends with the event that hangs");
-        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Unsupported.class, failing.outcome()).uncontrolled();
+        UncontrolledBehavior uncontrolled =
+                assertInstanceOf(Outcome.Unsupported.class, failing.outcome()).uncontrolled();
         assertTrue(Stream.of(uncontrolled.culprit().getStackTrace()).anyMatch(f -> f.getMethodName().equals("await")));
         assertTrue(uncontrolled.hangs());
         assertTrue(hanging.get().isAlive());
@@ -150,7 +151,8 @@ class SearchOfBrokenTargetTest {
         });
         FailingExecution failing = result.failures().get(0);
         assertEquals(0, failing.schedule().events().size());
-        UncontrolledBehavior uncontrolled = assertInstanceOf(Outcome.Unsupported.class, failing.outcome()).uncontrolled();
+        UncontrolledBehavior uncontrolled =
+                assertInstanceOf(Outcome.Unsupported.class, failing.outcome()).uncontrolled();
         long seconds = 3 * LIMIT_NANOS / 1_000_000_000L;
         assertEquals("the target has been starting for " + seconds + " s", uncontrolled.what());
         release.countDown();

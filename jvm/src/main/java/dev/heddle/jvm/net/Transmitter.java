@@ -81,7 +81,8 @@ final class Transmitter {
     /** Retransmits an unacknowledged segment until this end gives up. */
     void retransmit(Segment.Kind kind) {
         if (kind != Segment.Kind.RESET) {
-            connection.retransmission.begin(kind == Segment.Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
+            connection.retransmission.begin(
+                    kind == Segment.Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
         }
     }
 
@@ -110,8 +111,12 @@ final class Transmitter {
     boolean isSubjectTo(Impairment immediate) {
         return connection.isClient() && connection.isEstablished() && !connection.isOver() && path.isClear()
                 && port.impairments().reach(node, peerNode)
-                && (immediate != Impairment.FORGET_IDLE
-                        || port.nowNanos() - Math.max(usedNanos, connection.peer().transmitter.usedNanos) >= IDLE_NANOS);
+                && (immediate != Impairment.FORGET_IDLE || idleNanos() >= IDLE_NANOS);
+    }
+
+    /** Returns the time since either end sent or received anything. */
+    private long idleNanos() {
+        return port.nowNanos() - Math.max(usedNanos, connection.peer().transmitter.usedNanos);
     }
 
     /** Returns the client's node if this connection is to a {@linkplain Node#isService service}, otherwise null. */

@@ -51,7 +51,8 @@ public record FuzzResult(
     /** Returns a verdict for each failure, and one for all accepted failures if there are any. */
     public List<TestVerdict> verdicts() {
         List<TestVerdict> verdicts = new ArrayList<>(failures.stream().map(ScenarioFailure::verdict).toList());
-        List<String> accepted = search.tally().statistics().signatures().keySet().stream().filter(plan::accepts).toList();
+        List<String> accepted =
+                search.tally().statistics().signatures().keySet().stream().filter(plan::accepts).toList();
         if (!accepted.isEmpty()) {
             verdicts.add(new TestVerdict(options().header().target(), "", TestVerdict.Kind.KNOWN,
                     new TestVerdict.Executions(0, 0, null, 0, false, Set.copyOf(accepted)),

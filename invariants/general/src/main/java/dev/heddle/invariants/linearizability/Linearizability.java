@@ -150,7 +150,8 @@ public final class Linearizability<S> implements Invariant {
 
         /** Returns false for the end of a session, and for a call that has failed, whose effect is unknown. */
         private boolean hasMeaning(ClientEvent.Replied response) {
-            return operations.containsKey(response.operation()) && !(response.error() && calls.get(response.operation()));
+            return operations.containsKey(response.operation())
+                    && !(response.error() && calls.get(response.operation()));
         }
 
         private void invoked(ClientEvent event, int now) {
