@@ -1,16 +1,18 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.NamedTask;
+import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.harness.world.Census;
 import dev.heddle.jvm.SimulatedThread.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The threads that the application has started in one process. Unlike {@link Workers}, each has a real thread. */
-final class ApplicationThreads {
+public final class ApplicationThreads {
     /** A thread that has waited more often than this is probably waiting in a loop. */
     private static final int FEW_WAITS = 5;
 
@@ -21,6 +23,16 @@ final class ApplicationThreads {
     private SimulatedThread main;
     private int liveCount;
     private int peakCount;
+    private Listener listener;
+
+    /** An observer of the application's threads. */
+    public interface Listener {
+        /** @param origin the innermost calls with which the current thread starts the new one */
+        void started(SimulatedThread thread, String origin);
+
+        /** Receives an exception for which the application has no handler. Returns true to hide it from the engine. */
+        boolean died(SimulatedThread thread, Throwable thrown);
+    }
 
     ApplicationThreads(SimulatedProcess process) {
         this.process = process;
@@ -34,9 +46,12 @@ final class ApplicationThreads {
             real.setContextClassLoader(process.loader);
         }
         SimulatedThread thread = register(real);
-        String label = thread.name.isEmpty() ? "thread" : StableText.of(thread.name).replaceAll("\\s", "_");
+        String label = thread.name().replaceAll("\\s", "_");
         thread.owner(process.endpoint(label));
         jvm.becomesConcurrent();
+        if (listener != null) {
+            SimulatedJvm.runOutside(() -> listener.started(thread, Frames.innermostCalls()));
+        }
         process.track("threads", new Started(thread));
         jvm.port.ready(new NamedTask.ThreadStart(thread.owner()), thread::resume);
     }
@@ -98,6 +113,37 @@ final class ApplicationThreads {
     /** Returns the threads that have not ended, in the order in which they started. */
     Stream<SimulatedThread> live() {
         return started.stream().filter(thread -> thread.state != State.ENDED);
+    }
+
+    public void listen(Listener observer) {
+        listener = observer;
+    }
+
+    /** Reports an exception for which the application has no handler. */
+    void died(SimulatedThread thread, Throwable thrown) {
+        boolean ofEngine =
+                thrown instanceof HookError || thrown instanceof ProcessEnded || thrown instanceof OutOfMemoryError;
+        if (listener == null || ofEngine || !process.isAlive()
+                || !listener.died(thread, UnreadableException.unlessReadable(thrown))) {
+            thread.uncaught(thrown);
+        }
+    }
+
+    public boolean isAnyAlive() {
+        return liveCount > 0;
+    }
+
+    /** Returns the stack of a thread that waits without a timeout, unless it is known to be an idle worker. */
+    public Optional<StackTraceElement[]> blockedStack(SimulatedThread thread) {
+        Thread real = thread.carrier.thread;
+        return !thread.waitsForever() ? Optional.empty() : Optional.of(real.getStackTrace())
+                .filter(stack -> !Frames.awaitsWork(stack, real.isDaemon()))
+                .map(stack -> Frames.own(stack).toArray(StackTraceElement[]::new));
+    }
+
+    /** Describes the deadlock that a waiting thread is part of, if any. */
+    public Optional<String> deadlock(SimulatedThread thread) {
+        return jvm.deadlocks.describe(thread);
     }
 
     boolean isMain(SimulatedThread thread) {

@@ -8,6 +8,7 @@ import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -35,13 +36,8 @@ final class DeadlockDetector {
         if (!thread.waitsForever()) {
             return;
         }
-        List<SimulatedThread> cycle = new ArrayList<>(List.of(thread));
-        SimulatedThread next = awaitedBy(thread);
-        while (next != null && next.waitsForever() && !cycle.contains(next)) {
-            cycle.add(next);
-            next = awaitedBy(next);
-        }
-        if (next == thread) {
+        List<SimulatedThread> cycle = cycle(thread);
+        if (!cycle.isEmpty()) {
             report(cycle, "cycle", Clause.join(", and ", cycle.stream().map(this::describeWait).toList()));
         } else if (thread.pool != null) {
             suspect(thread.pool);
@@ -49,6 +45,27 @@ final class DeadlockDetector {
             ThreadPoolExecutor executor = thread.executor;
             watch(thread.process, Clause.of("the pool of %s", name(thread)), () -> stuck(executor));
         }
+    }
+
+    /** Returns the cycle of waits without a timeout that begins with a thread, or an empty list. */
+    private List<SimulatedThread> cycle(SimulatedThread thread) {
+        List<SimulatedThread> cycle = new ArrayList<>(List.of(thread));
+        SimulatedThread next = awaitedBy(thread);
+        while (next != null && next.waitsForever() && !cycle.contains(next)) {
+            cycle.add(next);
+            next = awaitedBy(next);
+        }
+        return next == thread ? cycle : List.of();
+    }
+
+    /** Describes a thread's wait if it is part of a cycle, or is for a lock whose owner has ended. */
+    Optional<String> describe(SimulatedThread thread) {
+        SimulatedThread owner = awaitedBy(thread);
+        if (owner != null && owner.hasEnded()) {
+            return Optional.of(thread.name() + " waits for a lock that " + owner.name() + " held when it ended");
+        }
+        return cycle(thread).stream().map(one -> one.name() + " waits for " + awaitedBy(one).name() + location(one))
+                .reduce((waits, wait) -> waits + ", and " + wait);
     }
 
     private Clause describeWait(SimulatedThread thread) {

@@ -26,6 +26,12 @@ final class Frames {
         }
     };
 
+    /** The methods in which the threads of the JDK's pools and timers wait for a task. */
+    private static final List<String> IDLE = List.of("java.util.concurrent.ThreadPoolExecutor.getTask",
+            "java.util.concurrent.ForkJoinPool.awaitWork", "java.util.TimerThread.mainLoop");
+    /** Enough calls to tell the users of a helper method apart. */
+    private static final int INNERMOST_CALLS = 4;
+
     private Frames() {}
 
     /**
@@ -79,6 +85,21 @@ final class Frames {
         return own(created.getStackTrace())
                 .min(Comparator.comparing(frame -> !isApplication.test(frame.getClassName())))
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
+    }
+
+    /** Returns the calling thread's innermost source locations outside of the JDK. */
+    static String innermostCalls() {
+        return WALKER.walk(frames -> frames.filter(frame -> ApplicationCode.contains(frame.getClassName()))
+                .limit(INNERMOST_CALLS).map(frame -> frame.getClassName() + ":" + frame.getLineNumber()).toList())
+                .toString();
+    }
+
+    /** Returns true for the stack of an idle pool or timer thread, or of a daemon that takes from an empty queue. */
+    static boolean awaitsWork(StackTraceElement[] stack, boolean daemon) {
+        return Stream.of(stack).takeWhile(frame -> !ApplicationCode.contains(frame.getClassName()))
+                .anyMatch(frame -> IDLE.contains(frame.getClassName() + "." + frame.getMethodName())
+                        || daemon && frame.getClassName().startsWith("java.util.concurrent.")
+                                && frame.getMethodName().startsWith("take"));
     }
 
     /** Returns true if a thread is inside {@link Thread#join}. */

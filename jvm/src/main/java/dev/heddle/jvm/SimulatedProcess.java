@@ -90,6 +90,10 @@ public final class SimulatedProcess {
         return carrier == null ? null : carrier.process();
     }
 
+    public ApplicationThreads threads() {
+        return threads;
+    }
+
     public SimulatedJvm jvm() {
         return jvm;
     }

@@ -13,6 +13,7 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
+import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.race.Access;
 import java.util.ArrayList;
@@ -101,6 +102,15 @@ public final class SimulatedThread {
     static SimulatedThread on(Thread thread) {
         Carrier carrier = thread == null ? null : Carrier.of(thread);
         return carrier == null ? null : carrier.mounted;
+    }
+
+    /** Returns the thread's name for reports. */
+    public String name() {
+        return name.isEmpty() ? "thread" : StableText.of(name);
+    }
+
+    public boolean hasEnded() {
+        return state == State.ENDED;
     }
 
     public SimulatedProcess process() {

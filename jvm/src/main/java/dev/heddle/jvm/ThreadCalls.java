@@ -78,7 +78,11 @@ public final class ThreadCalls {
                     own.process.errorStream.print("Exception in thread \"" + name(thread) + "\" ");
                     thrown.printStackTrace(own.process.errorStream);
                 }
-                own.uncaught(thrown);
+                if (handler == null) {
+                    own.process.threads.died(own, thrown);
+                } else {
+                    own.uncaught(thrown);
+                }
             } else {
                 handler.uncaughtException(thread, thrown);
             }

@@ -99,6 +99,12 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         if (work.get("tests") instanceof List<?> tests) {
             work = tests.size() == 1 ? (Map<?, ?>) tests.get(0) : Map.of();
         }
+        if (work.get("warnings") instanceof List<?> warnings && !warnings.isEmpty()) {
+            // A warning counts as a failure, although the exit code is 0.
+            Number first = (Number) ((Map<?, ?>) warnings.get(0)).get("execution");
+            return new Counts(signature.filter(row::isShownBy).isPresent() ? Result.FOUND : Result.WRONG,
+                    first.longValue() + 1, 0);
+        }
         if (!(work.get("executions") instanceof Number executions)) {
             return new Counts(Result.WRONG, 0, 0);
         }

@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.secret.Secrets;
 import java.util.List;
@@ -57,7 +58,7 @@ public record TestFailure(String type, String message, String location, List<Str
         Throwable top = chain.get(0);
         return new TestFailure(top.getClass().getSimpleName(), message(top),
                 chain.stream().map(locationOf).filter(location -> !location.isEmpty()).findFirst().orElse(""),
-                frames(top),
+                frames(top.getStackTrace()),
                 chain.stream().skip(1).map(cause -> "caused by "
                         + text(cause.getClass().getSimpleName(), message(cause)) + at(locationOf.apply(cause)))
                         .toList());
@@ -66,12 +67,29 @@ public record TestFailure(String type, String message, String location, List<Str
     /** Describes a test that exceeded a limit, as a livelock does. */
     static TestFailure ofExcess(UncontrolledBehavior excess, Function<StackTraceElement[], String> locations) {
         return new TestFailure(LIVELOCK, excess.what(), locations.apply(excess.culprit().getStackTrace()),
-                frames(excess.culprit()), List.of());
+                frames(excess.culprit().getStackTrace()), List.of());
     }
 
-    private static List<String> frames(Throwable thrown) {
+    /** Describes a thread that an exception has terminated. */
+    public static TestFailure ofDeath(
+            String thread, Throwable thrown, Function<StackTraceElement[], String> locations) {
+        TestFailure cause = of(thrown, locations);
+        // The JDK's frames differ between its versions.
+        StackTraceElement[] own = Stream.of(thrown.getStackTrace())
+                .filter(frame -> ApplicationCode.contains(frame.getClassName())).toArray(StackTraceElement[]::new);
+        return new TestFailure(ThreadProblem.Type.DIED.id(), thread + " throws " + text(cause.type, cause.message),
+                cause.location, frames(own), cause.causes);
+    }
+
+    /** Describes a thread that stays blocked. */
+    public static TestFailure ofWait(ThreadProblem.Type type, String message, StackTraceElement[] stack,
+            Function<StackTraceElement[], String> locations) {
+        return new TestFailure(type.id(), message, locations.apply(stack), frames(stack), List.of());
+    }
+
+    private static List<String> frames(StackTraceElement[] stack) {
         // A framework calls a test reflectively, and reflection frames differ between JDKs and between executions.
-        return Stream.of(thrown.getStackTrace())
+        return Stream.of(stack)
                 .takeWhile(frame -> !frame.getClassName()
                         .matches("jdk\\.internal\\.reflect\\..*|java\\.lang\\.invoke\\..*"))
                 .filter(frame -> !frame.getClassName().startsWith("dev.heddle.jvm.")
@@ -111,10 +129,15 @@ public record TestFailure(String type, String message, String location, List<Str
 
     /** Returns the failure as a violation. Failures of the same type at the same line have the same signature. */
     public Violation violation() {
-        return new Violation(INVARIANT, List.of(), location.isEmpty() ? type : type + "@" + location,
+        String invariant = ThreadProblem.Type.of(type).isPresent() ? ThreadProblem.INVARIANT : INVARIANT;
+        return new Violation(invariant, List.of(), signature(),
                 text(type, message) + at(isRace() ? "" : location)
                         + causes.stream().map(", "::concat).collect(Collectors.joining()))
                 .with(isRace() ? Evidence.NONE : evidence());
+    }
+
+    String signature() {
+        return location.isEmpty() ? type : type + "@" + location;
     }
 
     /** Returns the exception messages. The strings that an assertion quotes are the subjects. */

@@ -1,8 +1,10 @@
 package dev.heddle.harness.suite;
 
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -108,6 +110,32 @@ public final class TestProgram {
         return result.uncontrolled() == null
                 ? TestFailure.of(result.thrown(), this::location)
                 : TestFailure.ofExcess(result.uncontrolled(), this::location);
+    }
+
+    /** Returns the invariant that a test's threads do not have a certain problem. */
+    public Invariant threadsFinish(TestCheck check) {
+        return new Invariant() {
+            @Override
+            public String id() {
+                return ThreadProblem.INVARIANT;
+            }
+
+            @Override
+            public Monitor newMonitor() {
+                return new Monitor() {
+                    @Override
+                    public Violation afterStep(Cluster cluster, int acted) {
+                        return null;
+                    }
+
+                    @Override
+                    public Violation atEnd(Cluster cluster, boolean fair) {
+                        return progress.threadProblems().stream().filter(problem -> problem.check().equals(check))
+                                .findFirst().map(problem -> problem.failure().violation()).orElse(null);
+                    }
+                };
+            }
+        };
     }
 
     /** Returns the invariant that a test does not fail. */

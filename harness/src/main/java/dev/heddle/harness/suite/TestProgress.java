@@ -4,6 +4,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.log.Clause;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,8 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The tests of a class in one execution: those that are planned, the running test, and the results so far. Thread-safe,
@@ -32,6 +35,9 @@ public final class TestProgress {
     private long lastEndStep;
     private volatile long lastWorkStep = -1;
     private String running;
+    /** The test of each result that was reported. */
+    private final List<String> reported = new ArrayList<>();
+    private ThreadReport threads;
     private volatile int count;
     private UncontrolledBehavior uncontrolled;
     /** The location at which the running test hung or tried to exit the JVM, or null. */
@@ -95,6 +101,7 @@ public final class TestProgress {
         race = null;
         deadlock = null;
         deniedNow = false;
+        reported.add(test);
         count++;
     }
 
@@ -170,14 +177,44 @@ public final class TestProgress {
      * @param returned true if the framework has run all tests
      */
     public synchronized void ended(boolean returned) {
-        complete = returned;
+        complete |= returned;
         if (uncontrolled != null || fatal != null || race != null) {
             finished(running == null ? FIXTURE : running, TestResult.Status.FAILED, race);
         }
         over = true;
     }
 
+    /** Records the final state of the threads, unless it is already known. */
+    public synchronized void threadsChecked(ThreadReport report) {
+        threads = threads == null ? report : threads;
+    }
+
     // ---- results ----
+
+    /** Returns the final state of the threads, if the execution has checked them. */
+    public synchronized Optional<ThreadReport> threads() {
+        return Optional.ofNullable(threads);
+    }
+
+    public List<ThreadProblem> threadProblems() {
+        return threads().map(ThreadReport::problems).orElse(List.of());
+    }
+
+    /** Returns true if a test has {@linkplain #started started}, and has not finished. */
+    public synchronized boolean isInTest() {
+        return running != null;
+    }
+
+    /**
+     * Returns the test that ran next after the given {@link #count} of results, or else the last test that ran. Returns
+     * nothing if that test did not pass.
+     */
+    public synchronized Optional<String> passedTestAt(int position) {
+        Predicate<String> ran = test -> results.get(test).status() != TestResult.Status.SKIPPED;
+        return reported.subList(position, reported.size()).stream().filter(ran).findFirst()
+                .or(() -> reported.stream().filter(ran).reduce((earlier, later) -> later))
+                .filter(test -> results.get(test).status() == TestResult.Status.PASSED);
+    }
 
     /** Returns true if the framework has run all tests. */
     public synchronized boolean isComplete() {

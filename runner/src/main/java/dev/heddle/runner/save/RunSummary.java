@@ -9,6 +9,7 @@ import dev.heddle.report.page.Section;
 import dev.heddle.report.page.SummaryPage;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
+import dev.heddle.runner.verdict.TestVerdict.Warning;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.File;
 import java.io.IOException;
@@ -33,11 +34,32 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     /** The maximum number of tests explained in the Markdown, because pull request comments are limited in size. */
     private static final int MAX_EXPLAINED = 20;
 
+    private static final Comparator<Row> WORST_FIRST = Comparator.comparing((Row row) -> !row.verdict.failsBuild())
+            .thenComparing(Row::warning).thenComparing(row -> row.verdict.outcome());
+
+    /** A test's verdict, or one of its warnings in the form of a failure. */
+    private record Row(TestVerdict verdict, boolean warning) {
+        String label() {
+            return warning ? Warning.LABEL : verdict.outcome().id();
+        }
+
+        double failureRate() {
+            return (double) verdict.executions().failed() / Math.max(1, verdict.executions().count());
+        }
+    }
+
+    private Stream<Row> rows() {
+        return verdicts.stream().flatMap(verdict -> Stream.concat(Stream.of(new Row(verdict, false)),
+                verdict.remainingWarnings().stream().map(warning -> new Row(warning, true))));
+    }
+
     /** Returns a line such as {@code 214 tests, 100 schedules each: 1 flaky, 213 passed}. */
     public String summary() {
         String counts = Stream.of(Kind.values()).filter(kind -> count(kind) > 0)
                 .map(kind -> Quantity.of(count(kind)) + " " + kind.id()).collect(Collectors.joining(", "));
-        return Quantity.of(verdicts.size(), "test") + orders() + (counts.isEmpty() ? "" : ": " + counts);
+        int warnings = verdicts.stream().mapToInt(verdict -> verdict.remainingWarnings().size()).sum();
+        return Quantity.of(verdicts.size(), "test") + orders() + (counts.isEmpty() ? "" : ": " + counts)
+                + (warnings == 0 ? "" : "; " + Quantity.of(warnings, Warning.LABEL));
     }
 
     private String orders() {
@@ -79,11 +101,11 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     public Path writeMarkdown(Verdict ofRun) throws IOException {
         StringBuilder text = new StringBuilder("### Heddle: " + summary() + "\n");
         neglect(verdicts).ifPresent(warning -> text.append("\n**not covered**: ").append(warning).append("\n"));
-        List<TestVerdict> told = verdicts.stream().filter(verdict -> !verdict.news().isEmpty())
-                .sorted(Comparator.comparing(TestVerdict::outcome)).toList();
-        for (TestVerdict verdict : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
+        List<Row> told = rows().filter(row -> !row.verdict.news().isEmpty()).sorted(WORST_FIRST).toList();
+        for (Row row : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
+            TestVerdict verdict = row.verdict;
             String details = verdict.outcome() == Kind.KNOWN ? "" : String.join("\n", verdict.detailsAndReplay());
-            text.append("\n**").append(verdict.outcome().id()).append("**: ").append(Markdown.code(verdict.name()))
+            text.append("\n**").append(row.label()).append("**: ").append(Markdown.code(verdict.name()))
                     .append(" ").append(Markdown.inline(verdict.message())).append("\n")
                     .append(details.isEmpty() ? "" : "\n" + Markdown.block(details));
         }
@@ -108,15 +130,14 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
 
     /** Returns the page that ranks the failures by frequency. */
     public String page(SummaryPage.Heading heading, List<Section> sections) {
-        List<SummaryPage.Result> results = verdicts.stream()
-                .sorted(Comparator.comparing(TestVerdict::outcome).thenComparingDouble(
-                        verdict -> -(double) verdict.executions().failed() / Math.max(1, verdict.executions().count())))
-                .map(this::result).toList();
+        List<SummaryPage.Result> results =
+                rows().sorted(WORST_FIRST.thenComparingDouble(row -> -row.failureRate())).map(this::result).toList();
         return new SummaryPage(heading, results, sections).html();
     }
 
-    private SummaryPage.Result result(TestVerdict verdict) {
-        return new SummaryPage.Result(verdict.outcome().id(), verdict.name(),
+    private SummaryPage.Result result(Row row) {
+        TestVerdict verdict = row.verdict;
+        return new SummaryPage.Result(row.label(), verdict.name(),
                 verdict.files() == null ? null : link(verdict.files().page()), verdict.message(),
                 verdict.reason().cause(), verdict.details());
     }
@@ -137,8 +158,11 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     }
 
     private static TestReport.Case testCase(TestVerdict verdict) {
-        Status status = Status.valueOf(verdict.outcome().status().name());
+        Status status = verdict.hasPassed() && !verdict.warnings().isEmpty()
+                ? Status.WARNING
+                : Status.valueOf(verdict.outcome().status().name());
         return new TestReport.Case(verdict.test(), verdict.executions().seconds(), status, verdict.headline(),
-                String.join("\n", verdict.explanation()));
+                Stream.concat(verdict.explanation().stream(), verdict.warningLines().stream())
+                        .collect(Collectors.joining("\n")));
     }
 }

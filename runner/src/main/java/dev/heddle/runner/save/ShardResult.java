@@ -27,7 +27,7 @@ import java.util.SortedMap;
  */
 public record ShardResult(int module, Shard shard, List<TestVerdict> verdicts, Search search) {
     /** Increase the version whenever a record that is part of a result changes. */
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     /**
      * The data that {@code merge} needs to complete a scenario's search.

@@ -162,6 +162,10 @@ public final class Settings {
     public static final Setting<Boolean> WRITE_ACCEPTED = add("writeAccepted", new Role(BOTH, PROCESS), FLAG,
             "Add this run's flaky tests and violations to the list of accepted failures.");
 
+    public static final Setting<Boolean> FAIL_ON_WARNINGS = add(
+            "failOnWarnings", new Role(EXISTING_TESTS, PROCESS),
+            FLAG,
+            "Fail a test if one of its threads dies or stays blocked.");
     public static final Setting<Boolean> ACCEPT_UNSUPPORTED = add(
             "acceptUnsupported", new Role(EXISTING_TESTS, PROCESS),
             FLAG,

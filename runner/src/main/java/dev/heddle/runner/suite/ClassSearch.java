@@ -4,6 +4,7 @@ import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
@@ -35,7 +36,11 @@ final class ClassSearch {
     /** The number of consecutive duplicate schedules after which a class's time-limited search stops. */
     private static final int MAX_REPETITIONS = 1_000;
 
+    /** A focus that matches no test, so that an execution runs all tests but does not check their threads. */
+    private static final String TESTS_ONLY = "(tests)";
+
     final Set<Remark> remarks = ConcurrentHashMap.newKeySet();
+    final ThreadWarnings warnings = new ThreadWarnings();
 
     private final SuiteOptions options;
     private final BooleanSupplier stopped;
@@ -71,12 +76,13 @@ final class ClassSearch {
     private volatile TestSelection upcoming;
     /** The variables accessed by multiple threads under the default schedule. */
     private volatile Set<String> shared = Set.of();
+    private volatile String focus = "";
 
     /**
      * The statistics that determine whether a class runs more schedules.
      *
      * @param openTests the tests whose outcome may change with more schedules
-     * @param settledFailures the tests that are known to be flaky, or have failed in many schedules
+     * @param settledFailures the tests that are known to be flaky, or have failed in many schedules, plus warnings
      * @param over true if the class needs no more schedules
      */
     record ClassProgress(
@@ -127,13 +133,18 @@ final class ClassSearch {
     private Trial search(TestExecutor own, TestSelection tests, int number) {
         return options.plan().executions() == 1
                 ? own.replay(fixed(tests), "")
-                : own.search(fixed(tests), "", new NumberedExecution(options.plan().seed(), number), shared);
+                : own.search(fixed(tests), focus, new NumberedExecution(options.plan().seed(), number), shared);
     }
 
     private void begin() {
         options.kept().forEach(this::replayIfSelected);
         Trial first = options.plan().executions() == 0 ? null : execute(0, null);
         shared = first == null ? shared : first.shared();
+        if (first != null && first.progress().isComplete() && first.progress().threads().isEmpty()
+                && obstacles(first).isEmpty()) {
+            // A thread has hung after the tests. It would take seconds to notice that again in each schedule.
+            focus = TESTS_ONLY;
+        }
         if (first != null && options.plan().isTimed() && first.progress().isComplete()) {
             findSequentialTests(first);
         }
@@ -157,7 +168,7 @@ final class ClassSearch {
 
     private ClassProgress newProgress() {
         long failing = tallies.values().stream().filter(tally -> tally.failing != null).count();
-        long settled = tallies.values().stream().filter(TestTally::isSettledFailure).count();
+        long settled = tallies.values().stream().filter(TestTally::isSettledFailure).count() + warnings.settled();
         long open = openTests().size();
         boolean exhausted = options.plan().isTimed() && (open == 0 || repetitions >= MAX_REPETITIONS);
         int tests = tallies.size() - (tallies.containsKey(TestProgress.FIXTURE) ? 1 : 0);
@@ -206,7 +217,9 @@ final class ClassSearch {
         TestSelection subject = Interleaving.subject(kept.header());
         for (String test : subject.tests()) {
             if (subject.className().equals(selection.className()) && selection.includes(test)) {
-                Trial trial = executor.replay(Interleaving.of(kept), test);
+                TestCheck check = Interleaving.check(test, kept.header().targetOptions());
+                Trial trial = executor.replay(Interleaving.of(kept), check.name());
+                warnings.addKept(check, trial);
                 if (trial.tests().contains(test) || trial.passed(test)) {
                     tally(test).addKept(test, trial);
                     if (trial.passed(test) && options.plan().executions() > 0
@@ -276,6 +289,7 @@ final class ClassSearch {
             known.remove(TestProgress.FIXTURE);
             offered.addAll(trial.passed(TestProgress.FIXTURE) ? progress.planned() : List.of());
             count(trial, number, counted);
+            warnings.add(trial, number, executor);
             List<String> obstacles = obstacles(trial);
             again = leftOut.addAll(obstacles) && !obstacles.contains(TestProgress.FIXTURE)
                     && without(leftOut).stream().anyMatch(test -> !covers(counted, test));

@@ -4,6 +4,7 @@ import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
@@ -14,6 +15,7 @@ import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Reason;
+import dev.heddle.runner.verdict.TestVerdict.Warning;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -94,6 +96,7 @@ final class ClassVerdicts {
         });
         // Each test runs with the fixture, so rerunning any test without Heddle would also run the unsupported fixture.
         comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
+        verdicts.replaceAll(one -> one.hasPassed() ? one.withWarnings(warnings(search.warnings.of(one.test()))) : one);
         return new Result(verdicts, comparable, overLimit, repeatable);
     }
 
@@ -109,6 +112,26 @@ final class ClassVerdicts {
         });
         Pipeline pipeline = new Pipeline(stopped, files.notes());
         saved.forEach(failure -> pipeline.run(List.of(failure), verified -> executor.setDeadline(explainingNanos)));
+    }
+
+    private List<Warning> warnings(Map<String, TestTally> tallies) {
+        explainNewFailures(tallies);
+        return tallies.entrySet().stream().map(entry -> warning(entry.getKey(), entry.getValue())).toList();
+    }
+
+    private Warning warning(String check, TestTally tally) {
+        TestCounterexample example = explained.get(List.of(check, tally.signature));
+        TestFailure failure = example.shortest().orElse(tally.failing).failures().get(check);
+        List<String> details = new ArrayList<>(failure.linesWithStack());
+        details.set(0, failure.message());
+        details.addAll(example.passesSomehow() ? example.lines() : List.of());
+        if (!example.repeats()) {
+            repeatable = false;
+            details.add("This did not happen again when the same schedule was replayed.");
+        }
+        String what = TestCheck.named(check).isAboutWaiting() ? "stays blocked" : "dies";
+        return new Warning(failure.type(), executions(tally),
+                new Reason("has a thread that " + what + " in " + schedules(tally), details), example.saved());
     }
 
     private static TestVerdict afterFixture(TestVerdict fixture, TestVerdict own) {
@@ -202,14 +225,17 @@ final class ClassVerdicts {
     }
 
     private static String frequency(TestTally tally, boolean passes) {
+        boolean always = tally.failures > 0 && tally.failures == tally.executions;
+        return "fails in " + schedules(tally) + (always && passes ? ", but passes in others" : "");
+    }
+
+    private static String schedules(TestTally tally) {
         if (tally.failures == 0) {
-            return "fails in its saved schedule";
+            return "its saved schedule";
         } else if (tally.failures < tally.executions) {
-            return "fails in " + Quantity.of(tally.failures) + " of " + Quantity.of(tally.executions, "schedule");
+            return Quantity.of(tally.failures) + " of " + Quantity.of(tally.executions, "schedule");
         }
-        String interleavings =
-                tally.executions == 1 ? "the default schedule" : "all " + Quantity.of(tally.executions, "schedule");
-        return "fails in " + interleavings + (passes ? ", but passes in others" : "");
+        return tally.executions == 1 ? "the default schedule" : "all " + Quantity.of(tally.executions, "schedule");
     }
 
     private TestVerdict of(String test, Kind outcome, TestTally tally, String message, List<String> details) {

@@ -159,7 +159,9 @@ public final class EmbeddedSuite {
         try (TestLog log = new TestLog(classes.size() == 1 ? first.getSimpleName() : "tests", "starting")) {
             List<TestVerdict> verdicts = new SuiteRun(options, log, RunControl.NONE, idle)
                     .acceptingUnsupported(build.acceptsUnsupported())
+                    .failingOnWarnings(build.settings.get(Settings.FAIL_ON_WARNINGS))
                     .run(selected, build.settings.jobs(), receiver);
+            verdicts.forEach(verdict -> verdict.warningLines().forEach(log::note));
             if (options.known().growing()) {
                 log.note(options.known().update(verdicts, build.directory().path().getParent()));
             }

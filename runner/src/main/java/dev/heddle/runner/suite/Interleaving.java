@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestSelection;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
     /** The target option that lists all tests to run: one per line, or {@link #WHOLE_CLASS}. */
     static final String WITH = "with";
     private static final String WHOLE_CLASS = "class";
+
+    /** The target option that makes a {@linkplain TestCheck#problem thread problem} the violation. */
+    static final String WARNING = "warning";
 
     /** The last event of each schedule. It is never reached, because an execution ends when its tests finish. */
     private static final Event END = new At(TimeUnit.SECONDS.toNanos(1_000_000), new End());
@@ -62,6 +66,11 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
         return with == null ? subject : subject.with(with.equals(WHOLE_CLASS) ? List.of() : with.lines().toList());
     }
 
+    /** Returns the check that a target with these options makes. */
+    static TestCheck check(String test, Map<String, String> options) {
+        return new TestCheck(test, options.getOrDefault(WARNING, ""));
+    }
+
     Interleaving with(List<Event> others) {
         return new Interleaving(selection, beginsAt, seed, others);
     }
@@ -79,9 +88,14 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
         return Stream.concat(deviations.stream().map(event -> new At(0, event)), Stream.of(END)).toList();
     }
 
-    /** Returns the schedule that shows the result of one test. */
-    Schedule schedule(String test) {
+    /** Returns the schedule that shows the result of one test, or of another {@link TestCheck}. */
+    Schedule schedule(String name) {
+        TestCheck check = TestCheck.named(name);
+        String test = check.test();
         SortedMap<String, String> options = new TreeMap<>();
+        if (check.isWarning()) {
+            options.put(WARNING, check.problem());
+        }
         if (!selection.tests().equals(List.of(test))) {
             options.put(WITH, selection.tests().isEmpty() ? WHOLE_CLASS : String.join("\n", selection.tests()));
         }

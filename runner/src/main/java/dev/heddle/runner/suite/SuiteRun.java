@@ -34,6 +34,7 @@ public final class SuiteRun {
     private final NormalRun plain;
     private final Queue<Judged> judged = new ConcurrentLinkedQueue<>();
     private boolean acceptsUnsupported;
+    private boolean failsOnWarnings;
 
     /** The receiver of verdicts. It is called on the thread that runs the suite. */
     public interface Verdicts {
@@ -67,6 +68,12 @@ public final class SuiteRun {
     /** Sets whether unsupported tests are accepted, so that they do not fail the run. Returns this run. */
     public SuiteRun acceptingUnsupported(boolean accepted) {
         acceptsUnsupported = accepted;
+        return this;
+    }
+
+    /** Sets whether a warning fails its test. It always does if only its schedule is replayed. Returns this run. */
+    public SuiteRun failingOnWarnings(boolean fail) {
+        failsOnWarnings = fail || options.plan().executions() == 0;
         return this;
     }
 
@@ -119,8 +126,8 @@ public final class SuiteRun {
                 if (work instanceof ClassScheduler.RunSchedule interleaving) {
                     interleaving.run().runSchedule(executor, interleaving.number());
                 } else if (work instanceof ClassScheduler.Judge judge) {
-                    List<TestVerdict> verdicts =
-                            judge.run().judge(executor).stream().map(one -> one.accepting(acceptsUnsupported)).toList();
+                    List<TestVerdict> verdicts = judge.run().judge(executor).stream()
+                            .map(one -> one.accepting(acceptsUnsupported).failingOnWarnings(failsOnWarnings)).toList();
                     judged.add(new Judged(judge.run(), verdicts, judge.last()));
                 }
             }

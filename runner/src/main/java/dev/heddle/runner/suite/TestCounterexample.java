@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.report.SpaceTime;
@@ -90,7 +91,7 @@ final class TestCounterexample implements Counterexample {
         if (tally.isOpen()) {
             TestSelection all = examples.failing.interleaving().selection();
             // The other tests in a large class would take most of the time.
-            TestSelection alone = all.with(List.of(test));
+            TestSelection alone = alone();
             boolean failsAlone = failsAlike(executor.replay(Interleaving.fixed(alone, plan.beginsAt()), test));
             examples = search(failsAlone ? alone : all, ClassSearch.FEWEST_SCHEDULES, examples);
         }
@@ -101,7 +102,7 @@ final class TestCounterexample implements Counterexample {
         if (examples.passing != null && !tally.kept && !test.equals(TestProgress.FIXTURE)) {
             int executions =
                     plan.isTimed() ? Math.max(InterleavingPlan.EXECUTIONS, tally.executions) : plan.executions();
-            Examples alone = search(examples.failing.interleaving().selection().with(List.of(test)),
+            Examples alone = search(alone(),
                     Math.max(ClassSearch.FEWEST_SCHEDULES, executions), new Examples(null, null));
             if (alone.isComplete() && tally.executions == 1 && !alone.failing.interleaving().deviations().isEmpty()) {
                 // Only the default schedule was requested, so explaining a failure under another schedule would be
@@ -111,6 +112,10 @@ final class TestCounterexample implements Counterexample {
             examples = alone.isComplete() ? alone : examples;
         }
         return examples.passing != null || tally.kept;
+    }
+
+    private TestSelection alone() {
+        return examples.failing.interleaving().selection().with(List.of(TestCheck.named(test).test()));
     }
 
     /** Runs executions until the test has both passed and reproduced the original failure. */

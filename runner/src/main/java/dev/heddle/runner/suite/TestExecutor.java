@@ -253,6 +253,8 @@ final class TestExecutor implements AutoCloseable {
                 failures.put(test, program.failure(result));
             }
         });
+        program.progress().threadProblems()
+                .forEach(problem -> failures.putIfAbsent(problem.check().name(), problem.failure()));
         return failures;
     }
 

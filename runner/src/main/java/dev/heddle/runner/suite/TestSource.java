@@ -49,7 +49,8 @@ public final class TestSource implements TargetSource {
         return new TargetFactory() {
             @Override
             public List<Option> options() {
-                return List.of(new Option(Interleaving.WITH, "class", "run the other tests in the class too"));
+                return List.of(new Option(Interleaving.WITH, "class", "run the other tests in the class too"),
+                        new Option(Interleaving.WARNING, "SIGNATURE", "check for this warning instead of a failure"));
             }
 
             @Override
@@ -64,7 +65,8 @@ public final class TestSource implements TargetSource {
 
             @Override
             public Target create(int nodes, NetworkKind network, List<String> bugs, SortedMap<String, String> options) {
-                return loader.target(loader.program(Interleaving.selection(subject, options)), subject.tests().get(0));
+                return loader.target(loader.program(Interleaving.selection(subject, options)),
+                        Interleaving.check(subject.tests().get(0), options).name());
             }
         };
     }

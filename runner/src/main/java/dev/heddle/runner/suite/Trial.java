@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
@@ -13,7 +14,7 @@ import java.util.Set;
 /**
  * One execution of a set of tests, with its results.
  *
- * @param failures the failures by test name
+ * @param failures the failures by test name, followed by the thread problems by {@link TestCheck} name
  * @param steps the number of steps that the execution took
  * @param fingerprint a hash of the step sequence and the preemption locations
  * @param shared the variables that several threads are known to access
@@ -25,6 +26,10 @@ record Trial(
         Set<String> shared, Preempt unreached) {
     /** Returns true if a test passed. The fixture passes unless it reports a failure. */
     boolean passed(String test) {
+        TestCheck check = TestCheck.named(test);
+        if (check.isWarning()) {
+            return passed(check.test()) && progress.threads().isPresent() && !failed(test);
+        }
         TestResult result = progress.result(test);
         return result == null
                 ? test.equals(TestProgress.FIXTURE) && progress.isComplete()
@@ -63,6 +68,7 @@ record Trial(
 
     /** Returns the first test that failed, unless it is the given test. */
     Optional<String> failedBefore(String test) {
-        return failures.keySet().stream().findFirst().filter(first -> !first.equals(test));
+        return failures.keySet().stream().findFirst()
+                .filter(first -> !first.equals(test) && !TestCheck.named(test).isWarning());
     }
 }

@@ -16,9 +16,26 @@ import java.util.stream.Stream;
  * @param files the saved failure, or null
  */
 public record TestVerdict(
-        String className, String test, Kind outcome, Executions executions, Reason reason, Saved files) {
+        String className, String test, Kind outcome, Executions executions, Reason reason, Saved files,
+        List<Warning> warnings) {
     public TestVerdict {
         Stream.of(className, test, outcome, executions, reason).forEach(Objects::requireNonNull);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Creates a verdict without warnings. */
+    public TestVerdict(String className, String test, Kind outcome, Executions executions, Reason reason, Saved files) {
+        this(className, test, outcome, executions, reason, files, List.of());
+    }
+
+    /**
+     * A thread that died or stayed blocked, although its test passed.
+     *
+     * @param type a stable value such as {@code thread-died}
+     */
+    public record Warning(String type, Executions executions, Reason reason, Saved files) {
+        /** The label that reports show in place of an outcome. */
+        public static final String LABEL = "warning";
     }
 
     /**
@@ -147,6 +164,33 @@ public record TestVerdict(
         return unsupported && outcome == Kind.UNSUPPORTED ? with(Kind.ACCEPTED, reason) : this;
     }
 
+    public TestVerdict withWarnings(List<Warning> others) {
+        return new TestVerdict(className, test, outcome, executions, reason, files, others);
+    }
+
+    /** Returns this verdict, adjusted for whether warnings fail. If they do, the first one becomes the failure. */
+    public TestVerdict failingOnWarnings(boolean fail) {
+        return fail && !warnings.isEmpty() ? asFailure(warnings.get(0)).withWarnings(warnings) : this;
+    }
+
+    /** Returns the verdict that this test would have if a warning were its failure. */
+    public TestVerdict asFailure(Warning warning) {
+        Kind kind = warning.executions.failed == warning.executions.count ? Kind.FAILED : Kind.FLAKY;
+        return new TestVerdict(className, test, kind, warning.executions, warning.reason, warning.files);
+    }
+
+    /** Returns the warnings {@linkplain #asFailure as failures}, except for one that is already the test's failure. */
+    public List<TestVerdict> remainingWarnings() {
+        return warnings.stream().skip(isFailure() ? 1 : 0).map(this::asFailure).toList();
+    }
+
+    /** Returns a headline and an indented explanation for each of the {@link #remainingWarnings}. */
+    public List<String> warningLines() {
+        return remainingWarnings().stream().flatMap(warning -> Stream.concat(
+                Stream.of(Warning.LABEL + ": " + name() + " " + warning.message()), warning.lines().stream().skip(1)))
+                .toList();
+    }
+
     /** Returns true if the test fails the build. */
     public boolean failsBuild() {
         return outcome.status() == TestStatus.FAILED;
@@ -203,6 +247,6 @@ public record TestVerdict(
 
     /** Returns a copy of this verdict with a different outcome and reason. */
     public TestVerdict with(Kind otherOutcome, Reason otherReason) {
-        return new TestVerdict(className, test, otherOutcome, executions, otherReason, files);
+        return new TestVerdict(className, test, otherOutcome, executions, otherReason, files, warnings);
     }
 }

@@ -19,6 +19,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
@@ -59,6 +60,10 @@ final class TestSystem implements TargetSystem {
     private TestProgress progress;
     private Thread main;
     private boolean over;
+    /** Null if only the result of one test matters. */
+    private ThreadWatch watch;
+    /** Null until the tests have ended. */
+    private GracePeriod grace;
 
     /** The number of results before the running test. */
     private int finished;
@@ -97,8 +102,19 @@ final class TestSystem implements TargetSystem {
         process = jvm.start(node, initial.restarted(world::seed, false));
         process.runsAlone(Map.of());
         plugin.accept(process, program);
-        process.onRefusal(progress::refused);
-        process.onDenial(progress::denied);
+        process.onRefusal(behavior -> {
+            progress.refused(behavior);
+            cancelGracePeriod();
+        });
+        process.onDenial(behavior -> {
+            progress.denied(behavior);
+            cancelGracePeriod();
+        });
+        grace = null;
+        if (focus.isEmpty() || TestCheck.named(focus).isWarning()) {
+            watch = new ThreadWatch(program, process.threads(), this::note);
+            process.threads().listen(watch);
+        }
         process.onExit(this::exits);
         process.onCatch(world.log().notes().areWanted() ? this::noteFailure : null);
         thrown.clear();
@@ -118,6 +134,25 @@ final class TestSystem implements TargetSystem {
             progress.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, failure);
         }
         end(true);
+        // A blocked call or an exceeded limit may have broken the threads of any test.
+        if (watch != null && progress.results().values().stream().allMatch(result -> result.uncontrolled() == null)) {
+            grace = new GracePeriod(world, TestCheck.named(focus).isAboutWaiting());
+        }
+    }
+
+    /** Stops checking threads after one of them has made a call that behaves differently without Heddle. */
+    private void cancelGracePeriod() {
+        if (grace != null && progress != null) {
+            progress.threadsChecked(SimulatedJvm.withoutEffect(() -> watch.report(false)));
+        }
+    }
+
+    /** Lets the remaining threads run on. Returns true once they have been checked. */
+    private boolean haveThreadsSettled() {
+        if (progress.threads().isEmpty() && !(process.threads().isAnyAlive() && grace.advance())) {
+            progress.threadsChecked(watch.report(!grace.isInconclusive()));
+        }
+        return progress.threads().isPresent();
     }
 
     private void created(Pending pending) {
@@ -132,6 +167,7 @@ final class TestSystem implements TargetSystem {
     private void exits(int status, boolean orderly) {
         FailedExit exit = new FailedExit(status, orderly);
         progress.exits(exit);
+        cancelGracePeriod();
         noteFailure(exit);
         throw exit;
     }
@@ -150,10 +186,13 @@ final class TestSystem implements TargetSystem {
         if (world.log().notes().areWanted() && thrown.stream().noneMatch(known -> known == failure)) {
             thrown.add(failure);
             thrown.subList(0, Math.max(0, thrown.size() - MAX_REMEMBERED)).clear();
-            world.log().notes().add(Note.Kind.FAILURE, Clause.value(
-                    SimulatedJvm.withoutEffect(() -> TestFailure.of(failure, program::location).violation().kind())),
-                    "");
+            note(SimulatedJvm.withoutEffect(() -> TestFailure.of(failure, program::location)));
         }
+    }
+
+    private void note(TestFailure failure) {
+        world.log().notes().add(Note.Kind.FAILURE,
+                Clause.value(SimulatedJvm.withoutEffect(() -> failure.violation().kind())), "");
     }
 
     private void end(boolean returned) {
@@ -172,6 +211,8 @@ final class TestSystem implements TargetSystem {
     public boolean isFinished() {
         if (progress == null) {
             return false;
+        } else if (grace != null) {
+            return haveThreadsSettled();
         }
         Deadlock deadlock = world.cluster().deadlock();
         if (deadlock != null) {
@@ -201,6 +242,9 @@ final class TestSystem implements TargetSystem {
 
     /** Interrupts a hanging test so that the next one can run. Ends the execution if that does not help. */
     private void checkTimeLimit() {
+        if (over) {
+            return;
+        }
         if (world.nowNanos() - sinceNanos < TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES)) {
             armTimeLimit();
         } else if (interrupted) {

@@ -2,6 +2,7 @@ package dev.heddle.system.testing;
 
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -16,7 +17,8 @@ public final class TestTarget implements Target {
     private final BiConsumer<SimulatedProcess, TestProgram> plugin;
 
     /**
-     * @param focus the test whose failure is a violation and whose completion ends the execution; empty for none
+     * @param focus the test whose failure is a violation and whose completion ends the execution, or the name of a
+     *     {@link TestCheck}; empty for none
      * @param plugin is called for each new process
      */
     public TestTarget(TestProgram program, String focus, BiConsumer<SimulatedProcess, TestProgram> plugin) {
@@ -32,6 +34,10 @@ public final class TestTarget implements Target {
 
     @Override
     public List<Invariant> invariants() {
+        TestCheck check = TestCheck.named(focus);
+        if (check.isWarning()) {
+            return List.of(program.threadsFinish(check));
+        }
         return focus.isEmpty() ? List.of() : List.of(program.passes(focus));
     }
 

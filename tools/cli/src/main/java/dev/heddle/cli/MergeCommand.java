@@ -46,7 +46,7 @@ final class MergeCommand extends Subcommand {
     private boolean partial;
 
     MergeCommand() {
-        super(List.of(Settings.ACCEPT, Settings.ACCEPT_UNSUPPORTED));
+        super(List.of(Settings.ACCEPT, Settings.ACCEPT_UNSUPPORTED, Settings.FAIL_ON_WARNINGS));
     }
 
     @Override
@@ -79,8 +79,10 @@ final class MergeCommand extends Subcommand {
 
     private int summarize(MergedResults merged) {
         List<TestVerdict> verdicts = merged.verdicts().stream()
+                .map(verdict -> verdict.failingOnWarnings(settings().get(Settings.FAIL_ON_WARNINGS)))
                 .map(verdict -> verdict.accepting(settings().get(Settings.ACCEPT_UNSUPPORTED))).toList();
-        verdicts.stream().map(TestVerdict::news).filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
+        verdicts.stream().flatMap(verdict -> Stream.of(verdict.news(), verdict.warningLines()))
+                .filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
         RunSummary.neglect(verdicts).ifPresent(output()::remark);
         return SuiteConclusion.print(new RunSummary(verdicts, Path.of(out)), output(), false, partial,
                 result -> result);

@@ -43,7 +43,7 @@ final class SuiteConclusion {
         try {
             page = suite.writePage(verdict);
             markdown = suite.writeMarkdown(verdict);
-            if (suite.verdicts().stream().anyMatch(TestVerdict::isFailure)) {
+            if (suite.verdicts().stream().anyMatch(test -> test.isFailure() || !test.warnings().isEmpty())) {
                 output.detail("all results: " + page);
             }
         } catch (IOException e) {
@@ -56,12 +56,19 @@ final class SuiteConclusion {
     }
 
     private static Json json(TestVerdict verdict) {
-        return new Json()
+        Json test = new Json()
                 .put("name", verdict.name())
                 .put("outcome", verdict.outcome().jsonValue())
                 .put("known", verdict.outcome() == TestVerdict.Kind.KNOWN)
                 .put("accepted", verdict.outcome() == TestVerdict.Kind.ACCEPTED)
-                .put("fixed", verdict.outcome() == TestVerdict.Kind.FIXED)
+                .put("fixed", verdict.outcome() == TestVerdict.Kind.FIXED);
+        return withFailure(test, verdict).put("warnings", verdict.warnings().stream()
+                .map(warning -> withFailure(new Json().put("type", warning.type()), verdict.asFailure(warning)))
+                .toList());
+    }
+
+    private static Json withFailure(Json json, TestVerdict verdict) {
+        return json
                 .put("executions", verdict.executions().count())
                 .put("failures", verdict.executions().failed())
                 .put("execution", verdict.executions().firstFailed())

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -95,6 +96,7 @@ final class TestCommand extends Subcommand {
         Reporter reporter = new Reporter();
         List<TestVerdict> verdicts = new ArrayList<>(new SuiteRun(
                 options, new TerminalListener(output(), status()), environment().control())
+                .failingOnWarnings(settings().get(Settings.FAIL_ON_WARNINGS))
                 .acceptingUnsupported(acceptsUnsupported).run(classes, settings().jobs(), reporter));
         if (withoutClass != null && !replays) {
             TestVerdict rejected = TestVerdict.withoutClass(withoutClass).accepting(acceptsUnsupported);
@@ -169,9 +171,7 @@ final class TestCommand extends Subcommand {
         }
         @Override
         public void known(TestVerdict verdict) {
-            if (!verdict.news().isEmpty()) {
-                output().news(verdict.news());
-            }
+            Stream.of(verdict.news(), verdict.warningLines()).filter(lines -> !lines.isEmpty()).forEach(output()::news);
         }
 
         @Override

@@ -191,8 +191,8 @@ class MergeCommandTest {
     @Test
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
-        Files.writeString(part, "{\"version\":2,\"outcome\":{}}");
-        assertRefused(part + " has format version 2, but this Heddle reads version 1; use the same version");
+        Files.writeString(part, "{\"version\":3,\"outcome\":{}}");
+        assertRefused(part + " has format version 3, but this Heddle reads version 2; use the same version");
         assertEquals(1, merge().err().lines().count());
     }
 

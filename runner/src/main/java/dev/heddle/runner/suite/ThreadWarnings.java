@@ -1,0 +1,134 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.suite.TestCheck;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.suite.ThreadProblem;
+import dev.heddle.harness.suite.ThreadProblem.Type;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The thread problems in all schedules of a class, and the decision which of them are warnings.
+ *
+ * <p>A death or a deadlock always is. A thread that merely waits may be an idle worker, so it needs a witness: a
+ * schedule in which the same thread starts and ends.
+ */
+final class ThreadWarnings {
+    /** The maximum number of warnings for a test. Explaining one may take a minute. */
+    private static final int MAX_WARNINGS = 3;
+    /** The number of schedules in which a wait may turn out to be merely long, before it is ignored. */
+    private static final int MAX_REPLAYS = 5;
+
+    private final Map<TestCheck, Suspect> suspects = new LinkedHashMap<>();
+    /** For each test, the trials in which it passed and its threads were checked. */
+    private final Map<String, TestTally> checked = new HashMap<>();
+    private final Map<Origin, Trial> witnesses = new HashMap<>();
+
+    /** A thread's identity across comparable trials. A test that fails or is left out may have had to stop it. */
+    private record Origin(TestSelection selection, List<String> passed, String test, String calls) {
+        static Origin of(Trial trial, List<String> passed, String test, String calls) {
+            return new Origin(trial.interleaving().selection(), passed, test, calls);
+        }
+    }
+
+    private record Sighting(Trial trial, long execution, ThreadProblem problem) {}
+
+    /** A problem, which is a warning once its tally has a failing trial. */
+    private static final class Suspect {
+        final TestTally tally = new TestTally();
+        final Map<Origin, Sighting> unconfirmed = new LinkedHashMap<>();
+        int replays;
+    }
+
+    /** Counts a search execution. May replay it, or an earlier one, to confirm that a thread stays blocked. */
+    void add(Trial trial, int execution, TestExecutor executor) {
+        if (trial.progress().threads().isEmpty()) {
+            return;
+        }
+        List<String> passed = trial.tests().stream().filter(trial::passed).toList();
+        passed.forEach(test -> checked.computeIfAbsent(test, any -> new TestTally()).add(test, trial, execution));
+        trial.progress().threads().get().ended().forEach((test, origins) -> origins
+                .forEach(calls -> witnesses.merge(Origin.of(trial, passed, test, calls), trial,
+                        (first, next) -> problems(next).size() < problems(first).size() ? next : first)));
+        for (ThreadProblem problem : problems(trial)) {
+            suspects.computeIfAbsent(problem.check(), any -> new Suspect()).unconfirmed.putIfAbsent(
+                    Origin.of(trial, passed, problem.test(), problem.origin()),
+                    new Sighting(trial, execution, problem));
+        }
+        suspects.forEach((check, suspect) -> {
+            if (trial.passed(check.test())) {
+                count(check, suspect.tally, trial);
+                suspect.unconfirmed.entrySet()
+                        .removeIf(one -> decide(suspect, one.getValue(), witnesses.get(one.getKey()), executor));
+            }
+        });
+    }
+
+    private void count(TestCheck check, TestTally tally, Trial trial) {
+        TestTally all = checked.get(check.test());
+        tally.executions = all.executions;
+        tally.failures += trial.failed(check.name()) ? 1 : 0;
+        for (Trial candidate : List.of(all.passing, trial)) {
+            if (tally.passing == null && candidate.passed(check.name())) {
+                tally.passing = candidate;
+            }
+        }
+    }
+
+    /** Confirms or dismisses a sighting. Returns false if it still needs a witness. */
+    private static boolean decide(Suspect suspect, Sighting seen, Trial witness, TestExecutor executor) {
+        TestCheck check = seen.problem.check();
+        if (suspect.tally.failing != null || suspect.replays == MAX_REPLAYS) {
+            return true;
+        } else if (seen.problem.type() == Type.BLOCKED && (witness == null || witness.failed(check.name())
+                // In a pool that shrinks, the schedule only decides which of the workers remains.
+                || occurrences(witness, check) >= occurrences(seen.trial, check))) {
+            return false;
+        }
+        suspect.replays++;
+        if (!check.isAboutWaiting() || executor.replay(seen.trial.interleaving(), check.name()).failed(check.name())) {
+            suspect.tally.failing = seen.trial;
+            suspect.tally.firstFailed = seen.execution;
+            suspect.tally.signature = check.problem();
+        }
+        return true;
+    }
+
+    private static long occurrences(Trial trial, TestCheck check) {
+        return problems(trial).stream().filter(problem -> problem.check().problem().equals(check.problem())).count();
+    }
+
+    private static List<ThreadProblem> problems(Trial trial) {
+        return trial.progress().threadProblems();
+    }
+
+    /** Records the replay of a saved schedule. */
+    void addKept(TestCheck check, Trial trial) {
+        if (check.isWarning() && trial.failed(check.name())) {
+            suspects.computeIfAbsent(check, any -> new Suspect()).tally.addKept(check.name(), trial);
+        }
+    }
+
+    /** Returns the number of warnings that are ready to be explained. */
+    long settled() {
+        return suspects.values().stream().filter(suspect -> suspect.tally.isSettledFailure()).count();
+    }
+
+    /** Returns a test's warnings by check name. Problems that occur together, as in a deadlock, are one warning. */
+    Map<String, TestTally> of(String test) {
+        Map<String, TestTally> warnings = new LinkedHashMap<>();
+        Set<List<Object>> occasions = new HashSet<>();
+        suspects.forEach((check, suspect) -> {
+            TestTally tally = suspect.tally;
+            if (check.test().equals(test) && tally.failing != null && warnings.size() < MAX_WARNINGS
+                    && occasions.add(List.of(tally.failing.interleaving(), tally.failures))) {
+                warnings.put(check.name(), tally);
+            }
+        });
+        return warnings;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.heddle.system.testing;
+
+import dev.heddle.harness.failure.InjectedException;
+import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.FailedExit;
+import dev.heddle.harness.suite.TestFailure;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.ThreadProblem;
+import dev.heddle.harness.suite.ThreadProblem.Type;
+import dev.heddle.harness.suite.ThreadReport;
+import dev.heddle.jvm.ApplicationThreads;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.SimulatedThread;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The threads that the tests of one execution start, and how they end. */
+final class ThreadWatch implements ApplicationThreads.Listener {
+    private final TestProgram program;
+    private final TestProgress progress;
+    private final ApplicationThreads threads;
+    private final Consumer<TestFailure> onDeath;
+    private final Map<SimulatedThread, Start> starts = new LinkedHashMap<>();
+    private final Map<SimulatedThread, TestFailure> deaths = new HashMap<>();
+
+    /**
+     * @param position the number of results before the test that the thread belongs to
+     * @param inTest false if a fixture may have started the thread, which may then serve all tests
+     */
+    private record Start(int position, boolean inTest, String origin) {}
+
+    ThreadWatch(TestProgram program, ApplicationThreads threads, Consumer<TestFailure> onDeath) {
+        this.program = program;
+        this.threads = threads;
+        this.onDeath = onDeath;
+        progress = program.progress();
+    }
+
+    @Override
+    public void started(SimulatedThread thread, String origin) {
+        Start parent = starts.get(SimulatedThread.current());
+        starts.put(thread, parent != null && parent.inTest
+                ? new Start(parent.position, true, origin)
+                : new Start(progress.count(), progress.isInTest(), origin));
+    }
+
+    @Override
+    public boolean died(SimulatedThread thread, Throwable thrown) {
+        TestFailure death = progress.threads().isPresent() ? null : SimulatedJvm.withoutEffect(
+                () -> isIntended(thrown) ? null : TestFailure.ofDeath(thread.name(), thrown, program::location));
+        if (death != null) {
+            deaths.put(thread, death);
+            onDeath.accept(death);
+        }
+        return progress.isComplete();
+    }
+
+    /** Returns true if Heddle or an interrupt has stopped a thread. Many tasks rethrow an interrupt in order to end. */
+    private static boolean isIntended(Throwable thrown) {
+        return thrown instanceof FailedExit || InjectedException.causes(thrown)
+                || CauseChain.anyMatch(thrown, InterruptedException.class::isInstance);
+    }
+
+    /** @param settled false if the threads had no chance to finish, so that only their deaths count */
+    ThreadReport report(boolean settled) {
+        List<ThreadProblem> problems = new ArrayList<>();
+        Map<String, Set<String>> ended = new HashMap<>();
+        Set<List<String>> unfinished = new HashSet<>();
+        starts.forEach((thread, start) -> progress.passedTestAt(start.position).ifPresent(test -> {
+            ended.computeIfAbsent(test, any -> new HashSet<>()).add(start.origin);
+            if (!thread.hasEnded() || deaths.containsKey(thread)) {
+                unfinished.add(List.of(test, start.origin));
+            }
+            Optional.ofNullable(deaths.get(thread)).or(() -> settled ? blocked(thread) : Optional.empty())
+                    .ifPresent(failure -> problems.add(new ThreadProblem(test, start.origin, failure)));
+        }));
+        ended.forEach((test, origins) -> origins.removeIf(origin -> unfinished.contains(List.of(test, origin))));
+        problems.sort(Comparator.comparing(ThreadProblem::type));
+        return new ThreadReport(problems, ended);
+    }
+
+    private Optional<TestFailure> blocked(SimulatedThread thread) {
+        return threads.blockedStack(thread).map(stack -> {
+            Optional<String> deadlock = threads.deadlock(thread);
+            return TestFailure.ofWait(deadlock.isPresent() ? Type.DEADLOCKED : Type.BLOCKED,
+                    deadlock.orElse(thread.name() + " is still waiting after the tests, without a timeout"), stack,
+                    program::location);
+        });
+    }
+}
