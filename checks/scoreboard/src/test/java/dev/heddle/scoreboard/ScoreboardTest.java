@@ -72,6 +72,13 @@ class ScoreboardTest {
     }
 
     @Test
+    void warningCountsAsFound() throws IOException {
+        String json = "{\"tests\":[{\"executions\":100,\"warnings\":[{\"execution\":4}]}]}";
+        assertEquals(new Counts(Result.FOUND, 5, 0),
+                MeasuredSearch.counts(TABLE.rows().get(0), 0, json, Optional.of("safety")));
+    }
+
+    @Test
     void renewedFileKeepsItsCommentsAndLosesObsoleteRows(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("scores"), "# why\nbug 1 missed 9 9 9\ngone 1 found 1 1 1\n");
         Score renewed = Score.parse("bug 1 found 2 30 4.5");
