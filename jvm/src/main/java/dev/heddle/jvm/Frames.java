@@ -9,6 +9,7 @@ import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.StaticFields;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -137,6 +138,17 @@ final class Frames {
                             calleeOf(stack[List.of(stack).indexOf(frame) - 1])))
                     .orElse(Note.Site.NONE);
         });
+    }
+
+    /** Returns the application's innermost line outside of the mocked method that is being called. */
+    static Optional<String> callerOfMock(Predicate<String> isApplication) {
+        return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames
+                .takeWhile(frame -> frame.getDeclaringClass() != Workers.class)
+                .dropWhile(frame -> SpecialCase.SHARED_BY_HEDDLE.appliesTo(frame.getClassName()))
+                .dropWhile(frame -> SpecialCase.MOCK_LIBRARY.appliesTo(frame.getClassName())
+                        && frame.getLineNumber() > 0)
+                .skip(1).filter(frame -> isApplication.test(frame.getClassName()) && frame.getFileName() != null)
+                .findFirst().map(frame -> frame.getFileName().replace(' ', '_') + ":" + frame.getLineNumber())));
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.thread.ExecutionThreads;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.CallEffect;
+import dev.heddle.jvm.race.ConcurrentObjects;
 import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.Memory;
@@ -28,6 +29,11 @@ public final class Instructions {
     /** The loaders of classes whose shared initializers failed. */
     private static final Set<ClassLoader> BROKEN_LOADERS = Collections.synchronizedSet(
             Collections.newSetFromMap(new WeakHashMap<>()));
+
+    /** The variable of a mock, and the location of a call to it that has no line in the application. */
+    private static final String MOCK = "mock";
+    /** The number of array accesses in loops after which a step counts as a computation, which must stay fast. */
+    private static final int MAX_LOOP_ACCESSES = 256;
 
     private Instructions() {}
 
@@ -197,7 +203,7 @@ public final class Instructions {
     }
 
     /**
-     * Called before a send, a lock or an operation on a concurrent class.
+     * Called before an operation whose object is unknown, such as a send.
      *
      * @param location the source file and line
      */
@@ -211,6 +217,24 @@ public final class Instructions {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
             thread.process.jvm.accesses.operation(thread, shared, location);
+        }
+    }
+
+    /** Called before an operation on a lock, a thread, an atomic variable or another thread-safe object. */
+    public static void synchronize(Object object, String variable, boolean writes, String location) {
+        SimulatedThread thread = SharedAccesses.watching == 0 ? null : SimulatedThread.current();
+        if (thread != null) {
+            thread.process.jvm.accesses.synchronize(thread, object, variable, writes, location);
+            thread.process.jvm.accesses.noteOperation(thread, location);
+        }
+    }
+
+    /** Called before a mock handles a call. Each call changes the mock, which records it. */
+    public static void callMock(Object handler) {
+        SimulatedThread thread = SharedAccesses.watching == 0 ? null : SimulatedThread.current();
+        if (thread != null && thread.process.jvm.accesses.isWatched(thread)) {
+            String location = Frames.callerOfMock(thread.process::isApplication).orElse(MOCK);
+            thread.process.jvm.accesses.synchronize(thread, handler, MOCK, true, location);
         }
     }
 
@@ -231,6 +255,7 @@ public final class Instructions {
         boolean writes = (flags & Handlers.WRITES) != 0;
         if (thread != null && (flags & Handlers.VOLATILE) != 0) {
             thread.process.jvm.accesses.safeAccess(thread, object, name, writes, location);
+            thread.process.jvm.accesses.noteVolatile(thread, object, name, writes, location);
         } else if (thread != null) {
             thread.process.jvm.accesses.access(thread, new Access.OfField(object, name, writes), name, writes,
                     location);
@@ -258,6 +283,23 @@ public final class Instructions {
         }
     }
 
+    /** Called before an array element access in a loop. */
+    public static void elementInLoop(Object array, int index, boolean writes, String location) {
+        if (SharedAccesses.watching != 0 && admitsLoopAccess()) {
+            element(array, index, writes, location);
+        }
+    }
+
+    private static boolean admitsLoopAccess() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null || thread.loopAccesses == MAX_LOOP_ACCESSES
+                || !thread.process.jvm.accesses.canInterleave(thread)) {
+            return false;
+        }
+        thread.loopAccesses++;
+        return true;
+    }
+
     /**
      * Called before a method call on a collection or another object that may be mutable.
      *
@@ -281,7 +323,12 @@ public final class Instructions {
             accesses.access(thread, new Access.OfCall(target, receiver, method, key), target.getClass().getName(),
                     CallEffect.mayChange(method), location);
         } else {
-            accesses.safeAccess(thread, receiver, owner, CallEffect.mayChange(method), location);
+            if (ConcurrentObjects.contains(receiver)) {
+                accesses.synchronize(thread, receiver, owner, !Handlers.onlyReads(method), location);
+            } else {
+                accesses.safeAccess(thread, receiver, owner, CallEffect.mayChange(method), location);
+            }
+            accesses.noteOperation(thread, location);
             accesses.noteConcurrentCall(thread, receiver, method, key, location);
         }
     }

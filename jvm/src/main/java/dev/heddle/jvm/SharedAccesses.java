@@ -6,8 +6,10 @@ import dev.heddle.harness.world.Preemptions.Sharing;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.AccessNotes;
 import dev.heddle.jvm.race.CallEffect;
+import dev.heddle.jvm.race.ConcurrentObjects;
 import dev.heddle.jvm.race.NearMisses;
 import dev.heddle.jvm.race.UnsafeObjects;
+import dev.heddle.jvm.rewriting.Handlers;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -34,6 +36,7 @@ final class SharedAccesses {
     final NearMisses nearMisses;
     final AccessNotes notes;
 
+    private final ConcurrentObjects threadSafe = new ConcurrentObjects(SimulatedJvm::outside);
     private final SimulatedJvm jvm;
     private final Preemptions preemptions;
     /** The races found in this execution. A loop can hit the same race many times during a preemption. */
@@ -100,13 +103,34 @@ final class SharedAccesses {
     void safeAccess(SimulatedThread thread, Object object, String variable, boolean writes, String location) {
         if (isWatched(thread)) {
             Sharing sharing = nearMisses.record(variable, object, user(thread), writes, location);
-            reach(thread, sharing == Sharing.NONE && isConcurrent(object) ? Sharing.SHARED : sharing, null, location);
+            reach(thread, sharing, null, location);
         }
-        if (isNoted(thread) && variable.contains(".")) {
+    }
+
+    /** Called before an operation on an object that is meant to be shared, such as a lock. */
+    void synchronize(SimulatedThread thread, Object object, String variable, boolean writes, String location) {
+        if (!isWatched(thread)) {
+            return;
+        }
+        Object target = object;
+        String name = variable;
+        if (object instanceof Thread real) {
+            // The real thread that a worker borrows differs between runs.
+            SimulatedThread worker = SimulatedThread.on(real);
+            target = worker == null || worker.isApplicationThread() ? real : worker;
+        } else if (!variable.equals(Handlers.MONITOR) && ConcurrentObjects.contains(object)) {
+            target = threadSafe.behind(object);
+            name = target.getClass().getName();
+        }
+        preemptions.sharedVariables().add(name);
+        safeAccess(thread, target, name, writes, location);
+    }
+
+    /** Records an access to a volatile field for explanations. */
+    void noteVolatile(SimulatedThread thread, Object object, String variable, boolean writes, String location) {
+        if (isNoted(thread)) {
             Access field = new Access.OfField(object, variable, writes);
             SimulatedJvm.runOutside(() -> notes.access(field, variable, writes, location));
-        } else if (isNoted(thread)) {
-            notes.operation(location);
         }
     }
 
@@ -141,6 +165,11 @@ final class SharedAccesses {
         if (isWatched(thread)) {
             reach(thread, shared ? Sharing.SHARED : Sharing.NONE, null, location);
         }
+        noteOperation(thread, location);
+    }
+
+    /** Records a source location for explanations. */
+    void noteOperation(SimulatedThread thread, String location) {
         if (isNoted(thread)) {
             notes.operation(location);
         }
@@ -231,7 +260,12 @@ final class SharedAccesses {
                 && thread.process.node() != null;
     }
 
-    private boolean isWatched(SimulatedThread thread) {
-        return enabled && thread.atomic == 0 && canRunBesideOthers(thread);
+    boolean isWatched(SimulatedThread thread) {
+        return enabled && canInterleave(thread);
+    }
+
+    /** Returns true if a schedule could preempt a thread now, whether or not this one does. */
+    boolean canInterleave(SimulatedThread thread) {
+        return concurrent && thread.atomic == 0 && canRunBesideOthers(thread);
     }
 }

@@ -66,6 +66,8 @@ public final class SimulatedThread {
     /** The access before which the thread is preempted, or null. */
     Access nextAccess;
     long preemptedAtStep;
+    /** The number of array accesses in loops that were preemption points in the current step. */
+    int loopAccesses;
     /** The number of times that the thread has been suspended. */
     int suspensions;
     /** The suspension for which the {@link DeadlockDetector} has armed a timer. */
@@ -374,6 +376,7 @@ public final class SimulatedThread {
     }
 
     private void beginRunning() {
+        loopAccesses = 0;
         if (process.node() != null && !process.isContainer()) {
             process.jvm.observed = process;
             process.jvm.accesses.update();

@@ -13,12 +13,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The {@link Scope} of each class on a classpath, which determines how much the class is rewritten. Thread-safe. */
 final class Scopes {
 
     private static final String API = "dev/heddle/api/";
+
+    /**
+     * The names of jars with a project's tests, which end with a classifier. In a library for testing, such as
+     * {@code spring-test-6.1.0.jar}, the version comes last.
+     */
+    private static final Pattern TEST_JAR = Pattern.compile(
+            "(?i)(.*[-_.])?((unit|integration|functional)?tests?([-_]?(fixtures|classes|jar))?|it)\\.jar");
 
     /** The resources through which SLF4J 2 and SLF4J 1 find a backend. */
     private static final List<String> BACKEND_MARKS =
@@ -43,7 +51,7 @@ final class Scopes {
         project = readSettings(classPath);
         roots = classPath.entries().stream()
                 .filter(entry -> entry instanceof ClassPathEntry.Directory
-                        || entry.path().toString().endsWith("-tests.jar")
+                        || TEST_JAR.matcher(entry.path().getFileName().toString()).matches()
                         || entry == classPath.entries().get(0) && entry.mentions(API))
                 .flatMap(ClassPathEntry::classes).map(Scopes::root).collect(Collectors.toCollection(HashSet::new));
         if (purpose.mainClass() != null) {

@@ -75,6 +75,10 @@ public enum SpecialCase {
     CONCURRENT("java.util.concurrent.", "scala.concurrent.", "scala.collection.concurrent."),
     /** The {@link #CONCURRENT} classes that only represent time values. */
     TIME_VALUE("java.util.concurrent.TimeUnit", "scala.concurrent.duration."),
+    /** The class whose method {@code handle} receives each call to a mock, whichever mock maker created it. */
+    MOCK_HANDLER("org.mockito.internal.handler.MockHandlerImpl;"),
+    /** The classes between a mock and its {@link #MOCK_HANDLER}. */
+    MOCK_LIBRARY("org.mockito."),
     /** Classes whose instances the actors on one node may share through a message. */
     THREAD_SAFE("java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent."),
     /** The supertypes of the objects that hold the state of an actor. */

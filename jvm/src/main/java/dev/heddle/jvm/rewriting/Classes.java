@@ -12,6 +12,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** The classes that rewritten code refers to. They are read, but not loaded. Thread-safe. */
 public final class Classes {
@@ -78,6 +79,20 @@ public final class Classes {
         }
         ClassNode type = name.startsWith("[") ? null : outline(name);
         return type != null && type.superName != null && inherits(type.superName, ancestor);
+    }
+
+    /** Returns the class that declares a called method, or the first superclass that belongs to a runtime. */
+    String provider(MethodInsnNode call) {
+        String name = call.owner;
+        while (!call.itf && !name.startsWith("[") && scope(name).compareTo(Scope.LIBRARY) >= 0) {
+            ClassNode type = outline(name);
+            if (type == null || type.superName == null || type.methods.stream()
+                    .anyMatch(method -> method.name.equals(call.name) && method.desc.equals(call.desc))) {
+                break;
+            }
+            name = type.superName;
+        }
+        return name;
     }
 
     /** A field with the class that declares it. */

@@ -16,6 +16,14 @@ public final class Handlers {
     public static final int VOLATILE = 2;
     /** The placeholder method name used when a collection is passed to a call that reads it. */
     public static final String READS_ALL = "";
+    /** The variable that stands for an object's intrinsic lock and wait set. */
+    public static final String MONITOR = "monitor";
+    /** The variable of an access through a handle or an offset, which may be any field or element of its object. */
+    public static final String ANY_FIELD = "any field";
+
+    private static final String[] READING_PREFIXES = ("get is has contains peek size length first last element index "
+            + "to forEach iterator stream keySet keys values entrySet intValue longValue available remaining")
+            .split(" ");
 
     /** The handlers that have no {@link Intercept} annotation, and are found by name. */
     enum Fixed {
@@ -40,6 +48,9 @@ public final class Handlers {
         OPERATION("operation"),
         ACCESS("access"),
         ELEMENT("element"),
+        ELEMENT_IN_LOOP("elementInLoop"),
+        SYNCHRONIZE("synchronize"),
+        CALL_MOCK("callMock"),
         USE("use"),
         CREATED("created");
 
@@ -70,6 +81,16 @@ public final class Handlers {
             byName.putIfAbsent(one.name(), new ArrayList<>());
             byName.get(one.name()).add(one);
         }
+    }
+
+    /** Returns true if a method with this name leaves a thread-safe object unchanged. */
+    public static boolean onlyReads(String method) {
+        for (String prefix : READING_PREFIXES) {
+            if (method.startsWith(prefix)) {
+                return !method.startsWith("getAnd") && !method.endsWith("Reset") && !method.endsWith("Update");
+            }
+        }
+        return method.equals(READS_ALL);
     }
 
     Method get(Fixed one) {

@@ -23,8 +23,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * The transformation that marks the points at which a method can be preempted: locks, sends, operations on concurrent
- * classes, and accesses to files, fields, arrays, collections and other mutable objects.
+ * The transformation that marks the points at which a method can be preempted: sends, each {@link
+ * SyncOperation}, and accesses to files, fields, arrays, collections and other mutable objects.
  */
 final class PreemptionPoints implements Opcodes {
 
@@ -63,9 +63,8 @@ final class PreemptionPoints implements Opcodes {
     private boolean beforeSuper;
     /** The number of string concatenations in progress. Their builders are not shared. */
     private int concatenations;
-    /** The state tracked for the current source line. */
+    /** True if the current source line uses an array that no other thread can change. */
     private boolean usesPrivateArray;
-    private boolean updatesElement;
 
     PreemptionPoints(Handlers handlers, Classes classes, ClassNode type, MethodNode method) {
         this.handlers = handlers;
@@ -79,7 +78,9 @@ final class PreemptionPoints implements Opcodes {
 
     /** Returns true for a method reference such as {@code list::add}, which needs its own source location. */
     static boolean isAccess(Handle target) {
-        return target.getTag() != H_INVOKESTATIC && MUTABLE.matcher(target.getOwner()).matches();
+        MethodInsnNode call = new MethodInsnNode(INVOKEVIRTUAL, target.getOwner(), target.getName(), target.getDesc());
+        return target.getTag() != H_INVOKESTATIC
+                && (MUTABLE.matcher(call.owner).matches() || SyncOperation.of(call, call.owner) != null);
     }
 
     static boolean isConcurrent(String owner) {
@@ -122,14 +123,11 @@ final class PreemptionPoints implements Opcodes {
             location = file + ":" + line.line;
             concatenations = 0;
             usesPrivateArray = false;
-            updatesElement = false;
         }
         switch (instruction.getOpcode()) {
             case NEW -> allocations.push(Code.instructionAt(instruction.getNext()).getOpcode() == DUP);
             case NEWARRAY, ANEWARRAY -> usesPrivateArray = true;
             case GETSTATIC -> usesPrivateArray |= ((FieldInsnNode) instruction).name.startsWith("$SwitchMap");
-            case DUP2 -> updatesElement = true;
-            case ICONST_0 -> updatesElement |= instruction.getNext().getOpcode() != ISTORE;
             default -> {}
         }
     }
@@ -153,10 +151,7 @@ final class PreemptionPoints implements Opcodes {
         return allocations.pop() && !concatenates && isMutable(call.owner);
     }
 
-    /**
-     * Returns the code to insert before an instruction. In loops, marks arrays only on lines such as {@code
-     * counts[i]++}, so that computations stay fast.
-     */
+    /** Returns the code to insert before an instruction. */
     private InsnList before(AbstractInsnNode instruction, boolean inLoop) {
         if (instruction instanceof FieldInsnNode field) {
             return beforeField(field);
@@ -169,18 +164,25 @@ final class PreemptionPoints implements Opcodes {
         } else if (instruction instanceof InvokeDynamicInsnNode site && site.name.startsWith("makeConcat")) {
             return beforeTraversal(site.name, site.desc);
         } else if (instruction.getOpcode() == MONITORENTER) {
-            return call(Handlers.Fixed.OPERATION, flag(true));
+            return report(SyncOperation.LOCK);
         }
-        return usesPrivateArray || inLoop && !updatesElement ? Code.of() : beforeElement(instruction.getOpcode());
+        Handlers.Fixed handler = inLoop ? Handlers.Fixed.ELEMENT_IN_LOOP : Handlers.Fixed.ELEMENT;
+        return usesPrivateArray ? Code.of() : beforeElement(instruction.getOpcode(), handler);
+    }
+
+    private InsnList report(SyncOperation operation) {
+        return operation.operands().isEmpty()
+                ? call(Handlers.Fixed.OPERATION, flag(true))
+                : operation.report(method, location, Code.call(handlers.get(Handlers.Fixed.SYNCHRONIZE)));
     }
 
     /** Returns an empty list unless the instruction reads or writes an array element. */
-    private InsnList beforeElement(int opcode) {
+    private InsnList beforeElement(int opcode, Handlers.Fixed handler) {
         if (opcode >= IALOAD && opcode <= SALOAD) {
-            return call(Handlers.Fixed.ELEMENT, new InsnNode(DUP2), flag(false));
+            return call(handler, new InsnNode(DUP2), flag(false));
         } else if (opcode >= IASTORE && opcode <= SASTORE) {
             return Code.withCopies(method, List.of(OBJECT, Type.INT_TYPE, ELEMENTS.get(opcode - IASTORE)), 2,
-                    call(Handlers.Fixed.ELEMENT, flag(true)));
+                    call(handler, flag(true)));
         }
         return Code.of();
     }
@@ -211,8 +213,10 @@ final class PreemptionPoints implements Opcodes {
         } else if (call.owner.startsWith("[") || call.name.equals("<init>")
                 || call.owner.equals(BUILDER) && concatenations > 0) {
             return Code.of();
-        } else if (isConcurrent(call.owner)) {
-            return call(Handlers.Fixed.OPERATION, flag(true));
+        }
+        SyncOperation operation = SyncOperation.of(call, classes.provider(call));
+        if (operation != null) {
+            return report(operation);
         }
         Scope scope = classes.scope(call.owner);
         if (scope == Scope.FRAMEWORK) {
