@@ -10,6 +10,9 @@ import dev.heddle.jvm.rewriting.StaticFields;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -19,6 +22,13 @@ final class Frames {
     /** JDK classes that call the application while holding a lock that the simulation does not track. */
     private static final List<String> LOCKING = List.of("java.io.", "java.lang.ClassLoader", "java.lang.StringBuffer",
             "java.util.Hashtable", "java.util.Properties", "java.util.Stack", "java.util.Vector", "java.util.logging.");
+
+    /** The JDK packages that hold no untracked lock during a callback, except for the {@link #LOCKING} classes. */
+    private static final Set<String> CALLS_WITHOUT_LOCKS = Set.of("java.lang", "java.lang.invoke", "java.util",
+            "java.util.concurrent", "java.util.concurrent.atomic", "java.util.function", "java.util.stream");
+    /** The JDK classes that pass a spurious wake-up on to their caller. */
+    private static final Set<String> WAITS_ONCE =
+            Set.of("java.lang.HeddleBridge", LockSupport.class.getName(), TimeUnit.class.getName());
 
     private static final ClassValue<Boolean> IS_LOCKING = new ClassValue<>() {
         @Override
@@ -122,7 +132,13 @@ final class Frames {
         return SimulatedJvm.outside(() -> thread.locked.stream()
                 .noneMatch(lock -> Thread.holdsLock(lock) && isLocking(lock.getClass()))
                 && WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
-                        .noneMatch(Frames::isLocking)));
+                        .noneMatch(type -> isLocking(type) || thread.atInnerPoint && mayBeLocking(type))));
+    }
+
+    /** Returns true for most JDK classes. Libraries implement providers, which the JDK calls under its locks. */
+    private static boolean mayBeLocking(Class<?> type) {
+        return type.getModule().getLayer() != null && !CALLS_WITHOUT_LOCKS.contains(type.getPackageName())
+                && !type.getName().equals("java.security.AccessController");
     }
 
     private static boolean isLocking(Class<?> type) {
@@ -148,7 +164,19 @@ final class Frames {
                 .dropWhile(frame -> SpecialCase.MOCK_LIBRARY.appliesTo(frame.getClassName())
                         && frame.getLineNumber() > 0)
                 .skip(1).filter(frame -> isApplication.test(frame.getClassName()) && frame.getFileName() != null)
-                .findFirst().map(frame -> frame.getFileName().replace(' ', '_') + ":" + frame.getLineNumber())));
+                .findFirst().map(Frames::location)));
+    }
+
+    /** Returns the line that has called {@code wait}, {@code await} or {@code park}, if it is the application's. */
+    static Optional<String> callerOfWait(Predicate<String> isApplication) {
+        return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames
+                .dropWhile(frame -> SpecialCase.SHARED_BY_HEDDLE.appliesTo(frame.getClassName())
+                        || WAITS_ONCE.contains(frame.getClassName()))
+                .findFirst().filter(frame -> isApplication.test(frame.getClassName())).map(Frames::location)));
+    }
+
+    private static String location(StackWalker.StackFrame frame) {
+        return (frame.getFileName() + ":" + frame.getLineNumber()).replace(' ', '_');
     }
 
     /**

@@ -35,6 +35,9 @@ public final class Instructions {
     /** The number of array accesses in loops after which a step counts as a computation, which must stay fast. */
     private static final int MAX_LOOP_ACCESSES = 256;
 
+    /** Like {@link SharedAccesses#watching}, for the simulations that are also preempted outside the application. */
+    static int watchingInside;
+
     private Instructions() {}
 
     /** Returns true if the calling thread runs or observes a simulation. */
@@ -229,12 +232,26 @@ public final class Instructions {
         }
     }
 
+    /** Like {@link #synchronize}, within a library or the JDK. Also called before a volatile access. */
+    public static void synchronizeInside(Object object, String variable, boolean writes, String location) {
+        if (watchingInside != 0) {
+            SharedAccesses.inside(object, variable, writes, location);
+        }
+    }
+
+    /** Called before a library calls a collection that may be thread-safe. */
+    public static void useInLibrary(Object collection, String variable, boolean writes, String location) {
+        if (watchingInside != 0 && ConcurrentObjects.contains(collection)) {
+            SharedAccesses.inside(collection, variable, writes, location);
+        }
+    }
+
     /** Called before a mock handles a call. Each call changes the mock, which records it. */
     public static void callMock(Object handler) {
         SimulatedThread thread = SharedAccesses.watching == 0 ? null : SimulatedThread.current();
         if (thread != null && thread.process.jvm.accesses.isWatched(thread)) {
             String location = Frames.callerOfMock(thread.process::isApplication).orElse(MOCK);
-            thread.process.jvm.accesses.synchronize(thread, handler, MOCK, true, location);
+            thread.process.jvm.accesses.synchronizeInside(thread, handler, MOCK, true, location);
         }
     }
 

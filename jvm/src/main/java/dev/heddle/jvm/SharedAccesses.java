@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.Preemptions.Sharing;
@@ -10,6 +11,8 @@ import dev.heddle.jvm.race.ConcurrentObjects;
 import dev.heddle.jvm.race.NearMisses;
 import dev.heddle.jvm.race.UnsafeObjects;
 import dev.heddle.jvm.rewriting.Handlers;
+import dev.heddle.jvm.rewriting.JdkPoints;
+import dev.heddle.jvm.rewriting.JdkRewriter;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -45,6 +48,8 @@ final class SharedAccesses {
     private boolean enabled;
     /** True if this simulation is counted in {@link #watching}. */
     private boolean counted;
+    private boolean countedInside;
+    private boolean hasJdkPoints;
     /** The thread that performed the last operation if it was a conflicting access; otherwise null. */
     private SimulatedThread lastInConflict;
 
@@ -78,6 +83,18 @@ final class SharedAccesses {
             counted = !counted;
             synchronized (SharedAccesses.class) {
                 watching += counted ? 1 : -1;
+            }
+        }
+        if (!hasJdkPoints && preemptions.depth() == Depth.JDK) {
+            // The first check links lambdas, which must not happen in the middle of an update to the JDK's own maps.
+            isCalledByApplication();
+            SimulatedJvm.runOutside(JdkRewriter::addPreemptionPoints);
+            hasJdkPoints = true;
+        }
+        if (countedInside != (enabled && preemptions.depth() != Depth.APPLICATION)) {
+            countedInside = !countedInside;
+            synchronized (SharedAccesses.class) {
+                Instructions.watchingInside += countedInside ? 1 : -1;
             }
         }
     }
@@ -124,6 +141,32 @@ final class SharedAccesses {
         }
         preemptions.sharedVariables().add(name);
         safeAccess(thread, target, name, writes, location);
+    }
+
+    /** Called on any thread that reaches a preemption point of a library or the JDK. */
+    static void inside(Object object, String variable, boolean writes, String location) {
+        SimulatedThread thread = SimulatedThread.current();
+        SharedAccesses own = thread == null ? null : thread.process.jvm.accesses;
+        if (own != null && own.countedInside && own.isWatched(thread)) {
+            Depth needed = Depth.of(location);
+            if (own.preemptions.depth().includes(needed) && (needed != Depth.JDK || isCalledByApplication())) {
+                own.synchronizeInside(thread, object, variable, writes, location);
+            }
+        }
+    }
+
+    private static boolean isCalledByApplication() {
+        return SimulatedJvm.outside(JdkPoints::isCalledByApplication);
+    }
+
+    /** Like {@link #synchronize}, for code that is not the application's. */
+    void synchronizeInside(SimulatedThread thread, Object object, String variable, boolean writes, String location) {
+        thread.atInnerPoint = true;
+        try {
+            synchronize(thread, object, variable, writes, location);
+        } finally {
+            thread.atInnerPoint = false;
+        }
     }
 
     /** Records an access to a volatile field for explanations. */
@@ -255,7 +298,7 @@ final class SharedAccesses {
      * execution and not in the next. Neither is the background process, which stops the actors of a node that is down:
      * no step would resume it.
      */
-    private static boolean canRunBesideOthers(SimulatedThread thread) {
+    static boolean canRunBesideOthers(SimulatedThread thread) {
         return thread.owner() != null && thread.carrier.initialization == null && thread.process.isAlive()
                 && thread.process.node() != null;
     }

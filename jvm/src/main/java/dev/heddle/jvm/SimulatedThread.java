@@ -68,6 +68,8 @@ public final class SimulatedThread {
     long preemptedAtStep;
     /** The number of array accesses in loops that were preemption points in the current step. */
     int loopAccesses;
+    /** True at a preemption point within a mock, a library or the JDK. */
+    boolean atInnerPoint;
     /** The number of times that the thread has been suspended. */
     int suspensions;
     /** The suspension for which the {@link DeadlockDetector} has armed a timer. */
@@ -305,6 +307,7 @@ public final class SimulatedThread {
         process.jvm.runDeferred();
         state = State.PREEMPTED;
         process.jvm.preempted++;
+        process.jvm.world.preemptions().dependOn(location);
         process.jvm.port.ready(new Resumption(owner, location), this::resume);
         try {
             suspend();

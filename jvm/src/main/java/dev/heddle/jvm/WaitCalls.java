@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
@@ -42,11 +43,27 @@ public final class WaitCalls {
         thread.blocker = LockSupport.getBlocker(thread.carrier.thread);
         if (isHeldOutside(thread)) {
             Memory.UNSAFE.park(false, FOREIGN_NANOS);
-        } else if (!thread.permit && nanos > 0 && !Thread.currentThread().isInterrupted()) {
+        } else if (!thread.permit && nanos > 0 && !Thread.currentThread().isInterrupted() && !wakesSpuriously()) {
             thread.await(SimulatedThread.State.PARKED, nanos);
         }
         thread.permit = false;
         thread.blocker = null;
+    }
+
+    /** Returns true if the wait that the calling thread is about to begin returns at once, for no reason. */
+    public static boolean wakesSpuriously() {
+        SimulatedThread thread = SimulatedThread.current();
+        Deviations deviations = thread == null ? null : thread.process.jvm.world.deviations();
+        if (deviations == null || !deviations.mayWakeSpuriously() || !SharedAccesses.canRunBesideOthers(thread)
+                || Thread.currentThread().isInterrupted()) {
+            return false;
+        }
+        String location = Frames.callerOfWait(thread.process::isApplication).orElse(null);
+        boolean wakes = location != null && deviations.wakesSpuriously(thread.owner(), location);
+        if (wakes) {
+            StepNotes.note(Note.Kind.EVENT, () -> Clause.of("wakes up spuriously"));
+        }
+        return wakes;
     }
 
     /** Returns true if a thread waits for one of the JDK's own locks, which all simulations in this JVM share. */
@@ -149,6 +166,9 @@ public final class WaitCalls {
             return;
         }
         requireNoInterrupt(null);
+        if (wakesSpuriously()) {
+            return;
+        }
         thread.process.jvm.locks.await(
                 thread, lock, millis == 0 && nanos == 0 ? SimulatedThread.FOREVER : toNanos(millis, nanos));
         if (!thread.notified) {

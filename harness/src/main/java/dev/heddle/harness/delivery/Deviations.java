@@ -2,14 +2,17 @@ package dev.heddle.harness.delivery;
 
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.Preemptions;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -39,6 +42,8 @@ public final class Deviations {
     private boolean enabled;
     private Chooser chooser;
     private boolean watched;
+    private final Set<SpuriousWakeup> plannedWakeups = new HashSet<>();
+    private boolean choosesWakeups;
 
     /** The callbacks through which a search chooses deviations. */
     public interface Chooser {
@@ -59,6 +64,11 @@ public final class Deviations {
         default Event impair(Packet packet) {
             return null;
         }
+
+        /** Returns true to end a wait spuriously. Called only if {@linkplain #allowSpuriousWakeups allowed}. */
+        default boolean wakesSpuriously(String location) {
+            return false;
+        }
     }
 
     Deviations() {}
@@ -77,6 +87,8 @@ public final class Deviations {
         chosen.clear();
         chooser = null;
         watched = false;
+        plannedWakeups.clear();
+        choosesWakeups = false;
     }
 
     /** Lets a search choose the deviations for this execution. Must be called before the first step. */
@@ -104,6 +116,26 @@ public final class Deviations {
 
     public void plan(Postpone event) {
         planned.put(event.step(), event.micros());
+    }
+
+    public void plan(SpuriousWakeup event) {
+        plannedWakeups.add(event);
+    }
+
+    /** Sets whether the search may choose spurious wake-ups in this execution. A replay needs no permission. */
+    public void allowSpuriousWakeups(boolean allowed) {
+        choosesWakeups = allowed;
+    }
+
+    /** Returns false if running code need not call {@link #wakesSpuriously}. */
+    public boolean mayWakeSpuriously() {
+        return chooser != null ? choosesWakeups : !plannedWakeups.isEmpty();
+    }
+
+    /** Called before the application waits. Returns true if the wait has to return at once. */
+    public boolean wakesSpuriously(Endpoint owner, String location) {
+        SpuriousWakeup event = new SpuriousWakeup(owner.name(), location, owner.count("wait at " + location));
+        return chooser == null ? plannedWakeups.remove(event) : chooser.wakesSpuriously(location) && chosen.add(event);
     }
 
     /** Returns the time at which a ready message, timer or task gets to run. */

@@ -11,13 +11,13 @@ import java.util.stream.IntStream;
  * A preemption: the next time that an actor, one of its tasks or a thread reaches a source location, it pauses there
  * briefly while others run.
  *
- * @param location a source file and a line, such as {@code Cache.java:41}
+ * @param location a source file and a line, such as {@code Cache.java:41}; see {@link Depth} for other forms
  * @param occurrence 1 for the next operation on that line, 2 for the one after it, and so on
  */
 public record Preempt(String owner, String location, int occurrence) implements Event.External, Action {
     public static final Verb VERB = new Verb("preempt n1/cache at Cache.java:41", Preempt::read);
 
-    private static Preempt read(Form form, String rest) {
+    static Preempt read(Form form, String rest) {
         String[] words = rest.split(" ");
         boolean numbered = words.length == 4 && words[3].startsWith("#");
         if (words.length != 3 && !numbered || !words[1].equals("at")) {

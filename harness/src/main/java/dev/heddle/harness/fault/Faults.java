@@ -7,6 +7,7 @@ import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Command;
 import dev.heddle.harness.external.End;
@@ -73,7 +74,7 @@ public final class Faults {
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
             Stream.of(Command.VERB, Settle.VERB, Settle.NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,
-                    Postpone.VERB),
+                    Postpone.VERB, SpuriousWakeup.VERB),
             Stream.concat(ALL.stream().flatMap(kind -> kind.verbs().stream()), NetworkFault.VERBS.stream()))
             .toList());
 

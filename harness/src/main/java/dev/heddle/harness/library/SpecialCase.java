@@ -29,7 +29,9 @@ public enum SpecialCase {
     INFRASTRUCTURE("org.slf4j.", "ch.qos.logback.", "org.apache.logging.", "org.opentest4j.", "org.hamcrest.", "junit.",
             "org.assertj.", "org.apiguardian.", "org.scalactic.", "sbt.", "org.reactivestreams.", "org.agrona.",
             "com.typesafe.", "dev.heddle.", "org.awaitility.", "org.checkerframework.", "org.testcontainers.",
-            "com.github.dockerjava.", "org.rnorth."),
+            "com.github.dockerjava.", "org.rnorth.", "org.apache.log4j.", "org.apache.commons.logging.",
+            "org.jboss.logging.", "org.tinylog.", "org.easymock.", "io.mockk.", "org.scalamock.", "org.scalacheck.",
+            "org.scalatestplus.", "org.spockframework.", "io.kotest.", "net.jqwik.", "io.cucumber."),
 
     // ---- class loading ----
 

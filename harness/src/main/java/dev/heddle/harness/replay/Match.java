@@ -16,6 +16,7 @@ import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.world.World;
@@ -42,6 +43,8 @@ public enum Match {
             return action == null ? null : new Intervention(at.nanos(), action);
         } else if (event instanceof Preempt preempt) {
             return world.node(Event.nodeOf(preempt.owner())) == null ? null : preempt;
+        } else if (event instanceof SpuriousWakeup wakeup) {
+            return world.simulated() && world.node(Event.nodeOf(wakeup.owner())) != null ? wakeup : null;
         } else if (event instanceof Postpone postpone) {
             return world.deviations().areEnabled() ? postpone : null;
         }

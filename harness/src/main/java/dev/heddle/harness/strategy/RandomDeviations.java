@@ -267,6 +267,12 @@ public final class RandomDeviations implements Deviations.Chooser {
         return preempts(location, afterEffect || shared ? 1 : UNSHARED_FACTOR);
     }
 
+    @Override
+    public boolean wakesSpuriously(String location) {
+        drawMix();
+        return strikes(location + " wakes", stall);
+    }
+
     private boolean preemptsAfterSend(String sender) {
         boolean othersAreReady = !world.ready().isEmpty();
         if (othersAreReady && TestProgram.isTestThread(sender) && yields-- > 0) {

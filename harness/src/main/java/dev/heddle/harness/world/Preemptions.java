@@ -3,6 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
@@ -54,6 +55,7 @@ public final class Preemptions {
     /** The number of operations in the current step, by owner and location. */
     private final Map<Place, Integer> reached = new HashMap<>();
     private final Set<String> sharedVariables = new HashSet<>();
+    private Depth depth = Depth.APPLICATION;
     private Rng rng;
     private double chance;
     private int left;
@@ -91,6 +93,7 @@ public final class Preemptions {
     }
 
     void clear() {
+        depth = Depth.APPLICATION;
         planned.clear();
         plannedAt.clear();
         sharedVariables.clear();
@@ -117,7 +120,25 @@ public final class Preemptions {
         aimedAt.clear();
     }
 
+    public Depth depth() {
+        return depth;
+    }
+
+    /** Lets this execution be preempted at least down to a depth. A search must call this before any code runs. */
+    public void depth(Depth wanted) {
+        depth = depth.includes(wanted) ? depth : wanted;
+    }
+
+    /** Records that the execution needs a preemption point, which other major versions of the JDK may not have. */
+    public void dependOn(String location) {
+        if (Depth.of(location) == Depth.JDK) {
+            world.port().dependsOn("jdk", Runtime.version().feature());
+        }
+    }
+
     void plan(Preempt event) {
+        depth(Depth.of(event.location()));
+        dependOn(event.location());
         Planned added = new Planned(event);
         planned.add(added);
         plannedAt.computeIfAbsent(event.location(), location -> new ArrayList<>()).add(added);

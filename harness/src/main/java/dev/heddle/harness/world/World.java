@@ -22,6 +22,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
@@ -167,6 +168,8 @@ public final class World {
             perform(timed.action());
         } else if (action instanceof Preempt preempt) {
             preemptions.plan(preempt);
+        } else if (action instanceof SpuriousWakeup wakeup) {
+            deviations().plan(wakeup);
         } else if (action instanceof Postpone postpone) {
             deviations().plan(postpone);
         } else {

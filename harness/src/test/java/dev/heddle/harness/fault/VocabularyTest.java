@@ -13,6 +13,7 @@ import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Command;
@@ -74,6 +75,7 @@ class VocabularyTest {
             new Preempt("n1/cache", "Cache.java:41", 1),
             new Preempt("n1", "Cache.java:41", 3),
             new At(2_000_000, new Preempt("n1", "Cache.java:41", 1)),
+            new SpuriousWakeup("n1/cache", "Cache.java:41", 2),
             new Shutdown("n1"),
             new Shutdown.Upgrade("n1", AppVersion.NEW),
             new Shutdown.Upgrade("n1", AppVersion.OLD),

@@ -26,6 +26,7 @@ import dev.heddle.jvm.io.StreamCalls;
 import dev.heddle.jvm.io.WatchCalls;
 import dev.heddle.jvm.machine.ClockCalls;
 import dev.heddle.jvm.machine.CollectorCalls;
+import dev.heddle.jvm.machine.ConditionCalls;
 import dev.heddle.jvm.machine.GeneratedClasses;
 import dev.heddle.jvm.machine.InterfaceCalls;
 import dev.heddle.jvm.machine.LoadingCalls;
@@ -59,7 +60,7 @@ public final class Agent {
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(Instructions.class, Stream.concat(FILES.stream(), Stream.of(
             ClockCalls.class, CollectorCalls.class, FutureCalls.class, GeneratedClasses.class, IdentityHashes.class,
-            IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
+            ConditionCalls.class, IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
             MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
             RandomCalls.class, ReflectiveAccess.class, SettingCalls.class, SocketCalls.class,
             StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, TlsCalls.class, WaitCalls.class)).toList());

@@ -155,6 +155,8 @@ public final class ClassRewriter implements Opcodes {
         }
         if (classes.scope(type.name) == Scope.APPLICATION && detail == Detail.FULL) {
             new PreemptionPoints(handlers, classes, type, method).mark(callback);
+        } else if (scope == Scope.LIBRARY && detail == Detail.FULL) {
+            new LibraryPoints(handlers, classes).mark(type, method);
         } else if (method.name.equals("handle") && SpecialCase.MOCK_HANDLER.appliesTo(type.name)) {
             method.instructions.insert(
                     Code.of(new VarInsnNode(ALOAD, 0), Code.call(handlers.get(Handlers.Fixed.CALL_MOCK))));

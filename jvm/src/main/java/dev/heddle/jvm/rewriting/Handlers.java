@@ -50,6 +50,8 @@ public final class Handlers {
         ELEMENT("element"),
         ELEMENT_IN_LOOP("elementInLoop"),
         SYNCHRONIZE("synchronize"),
+        SYNCHRONIZE_INSIDE("synchronizeInside"),
+        USE_IN_LIBRARY("useInLibrary"),
         CALL_MOCK("callMock"),
         USE("use"),
         CREATED("created");

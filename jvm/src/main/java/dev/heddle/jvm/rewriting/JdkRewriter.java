@@ -73,6 +73,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             Collections.synchronizedMap(new WeakHashMap<>());
 
     private static volatile JdkRewriter installed;
+    /** The JVM, until its concurrent classes have their preemption points. */
+    private static Instrumentation withoutPoints;
 
     private final Handlers handlers;
     private final CallSites callSites;
@@ -110,7 +112,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      */
     public static void install(Instrumentation jvm, Handlers handlers) {
         Set<Method> called = new HashSet<>(List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR),
-                handlers.get(Handlers.Fixed.CAUGHT), handlers.get(Handlers.Fixed.LINK_FIELD)));
+                handlers.get(Handlers.Fixed.CAUGHT), handlers.get(Handlers.Fixed.LINK_FIELD),
+                handlers.get(Handlers.Fixed.SYNCHRONIZE_INSIDE)));
         for (Interception one : handlers.all()) {
             called.add(one.handler());
             called.add(one.guard() == null ? one.handler() : one.guard());
@@ -120,6 +123,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             if (Forwarding.connectBridge(called)) {
                 rewriter.rewriteLoadedClasses(jvm);
             }
+            withoutPoints = jvm;
             installed = rewriter;
         } catch (ReflectiveOperationException | UnmodifiableClassException e) {
             throw new IllegalStateException("cannot rewrite the classes of this JDK: " + e, e);
@@ -133,6 +137,14 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      */
     public static void addPluginLoader(ClassLoader loader, Function<Throwable, byte[]> onFailure) {
         PLUGIN_LOADERS.put(loader, onFailure);
+    }
+
+    /** Adds the {@link JdkPoints}, unless they exist. Must be called outside of any simulation. */
+    public static synchronized void addPreemptionPoints() {
+        if (withoutPoints != null) {
+            new JdkPoints(installed.handlers).install(withoutPoints);
+            withoutPoints = null;
+        }
     }
 
     public static boolean isInstalled() {
@@ -174,7 +186,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      * on invalid bytecode and may abort (JDK-8277444).
      */
     @SuppressWarnings("ReturnValueIgnored")
-    private static void link(Class<?> type) {
+    static void link(Class<?> type) {
         type.getConstructors();
     }
 
@@ -206,7 +218,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
     }
 
-    private static IllegalStateException cannotRewrite(String className, Throwable cause) {
+    static IllegalStateException cannotRewrite(String className, Throwable cause) {
         return new IllegalStateException("cannot rewrite the class " + className + " of Java " + Runtime.version()
                 + ": " + cause + "; use another JDK, and please report this", cause);
     }

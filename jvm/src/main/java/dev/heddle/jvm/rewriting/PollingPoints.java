@@ -73,6 +73,7 @@ final class PollingPoints implements Opcodes {
         }
         return instruction.getOpcode() == MONITORENTER
                 || instruction instanceof MethodInsnNode call && Code.isVirtual(call)
-                        && (PreemptionPoints.isConcurrent(call.owner) || POLLED.contains(call.owner));
+                        && (PreemptionPoints.isConcurrent(classes.provider(call)) || POLLED.contains(call.owner)
+                                || SyncOperation.isOrderedAccess(call));
     }
 }

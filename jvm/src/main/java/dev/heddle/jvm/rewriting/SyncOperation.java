@@ -1,9 +1,11 @@
 package dev.heddle.jvm.rewriting;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -21,7 +23,8 @@ record SyncOperation(List<Type> operands, String variable, boolean writes) imple
     static final SyncOperation LOCK = new SyncOperation(List.of(Type.getType(Object.class)), Handlers.MONITOR, true);
 
     private static final String THREAD = "java/lang/Thread";
-    private static final Pattern OF_MONITOR = Pattern.compile("wait\\((JI?)?\\)V|notify(All)?\\(\\)V");
+    private static final Set<String> OF_MONITOR =
+            Set.of("wait()V", "wait(J)V", "wait(JI)V", "notify()V", "notifyAll()V");
     private static final Pattern OF_THREAD = Pattern.compile(
             "start|join|interrupt|interrupted|isInterrupted|isAlive|getState|activeCount|enumerate");
     /** The thread-safe classes outside of {@code java.util.concurrent}. */
@@ -29,6 +32,7 @@ record SyncOperation(List<Type> operands, String variable, boolean writes) imple
             + "|java/util/(Properties|Hashtable|Dictionary|Vector|Stack|Enumeration|Observable|Timer|TimerTask)");
     /** The methods of {@code VarHandle} and {@code Unsafe} that access memory. */
     private static final Pattern OF_MEMORY = Pattern.compile("(get(?!Class)|set|put|compareAnd|weakCompareAnd).*");
+    private static final Pattern ORDERED = Pattern.compile("And|Volatile|Ordered|Acquire|Release|Opaque");
 
     /**
      * Returns the operation that a call performs, or null.
@@ -43,7 +47,7 @@ record SyncOperation(List<Type> operands, String variable, boolean writes) imple
         boolean writes = !Handlers.onlyReads(call.name);
         if (call.name.equals("<init>")) {
             return null;
-        } else if (!isStatic && OF_MONITOR.matcher(call.name + call.desc).matches()) {
+        } else if (!isStatic && OF_MONITOR.contains(call.name + call.desc)) {
             return new SyncOperation(all, Handlers.MONITOR, true);
         } else if (owner.equals(THREAD)) {
             return OF_THREAD.matcher(call.name).matches() ? new SyncOperation(all, THREAD, writes) : null;
@@ -60,6 +64,24 @@ record SyncOperation(List<Type> operands, String variable, boolean writes) imple
         return call.name.equals("unpark") && takesObject
                 ? new SyncOperation(arguments, THREAD, true)
                 : new SyncOperation(all, owner, writes);
+    }
+
+    /** Returns an access to a volatile field, which {@code owner} declares. */
+    static SyncOperation of(FieldInsnNode access, String owner) {
+        int opcode = access.getOpcode();
+        List<Type> operands = List.of(Type.getObjectType(owner), Type.getType(access.desc));
+        return new SyncOperation(operands.subList(0, opcode == PUTFIELD ? 2 : opcode == GETFIELD ? 1 : 0),
+                owner + "." + access.name, opcode == PUTFIELD || opcode == PUTSTATIC);
+    }
+
+    /** Returns the operation that a call performs if its receiver is thread-safe. */
+    static SyncOperation onReceiver(MethodInsnNode call) {
+        return new SyncOperation(Code.values(call.owner, call.desc, false), call.owner, !Handlers.onlyReads(call.name));
+    }
+
+    /** Returns true for an access through {@code VarHandle} or {@code Unsafe} that is meant for other threads. */
+    static boolean isOrderedAccess(MethodInsnNode call) {
+        return accessesMemory(call.owner) && ORDERED.matcher(call.name).find();
     }
 
     static boolean accessesMemory(String owner) {

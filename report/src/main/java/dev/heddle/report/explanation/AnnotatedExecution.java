@@ -11,6 +11,7 @@ import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.external.Boot;
@@ -312,7 +313,7 @@ final class AnnotatedExecution implements StepListener {
     /** Returns true for a command or a fault. */
     boolean isIntervention(int step) {
         Event event = event(step);
-        return event instanceof Event.External && !event.last()
+        return event instanceof Event.External && !event.last() && !(event instanceof SpuriousWakeup)
                 && !(event instanceof Boot || event instanceof Preempt || event instanceof Postpone);
     }
 

@@ -7,6 +7,7 @@ import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Command;
 import dev.heddle.harness.fault.Crash;
@@ -70,7 +71,8 @@ final class NearestPass {
         List<Integer> commands = last(Command.class::isInstance);
         List<Integer> steps = IntStream.iterate(execution.end(violation), step -> step >= 0, step -> step - 1)
                 .filter(step -> failing.of(step).weight() > 0).limit(MAX_REORDERINGS).boxed().toList();
-        return first(stalls, this::withoutStall)
+        return first(last(SpuriousWakeup.class::isInstance), this::withoutStall)
+                .or(() -> first(stalls, this::withoutStall))
                 .or(() -> first(faults, this::milder))
                 .or(() -> first((faults.isEmpty() ? commands : faults).stream().limit(1).toList(), this::later))
                 .or(() -> first(reorderings(), this::reordered))
@@ -196,7 +198,10 @@ final class NearestPass {
                     () -> undelayed(late.step().owner(), reruns.describe(replacing(index))));
         }
         Sentences passing = reruns.describe(replacing(index));
-        if (stall instanceof Preempt preempt && !preempt.location().equals(Deviations.AFTER_SEND)) {
+        if (stall instanceof SpuriousWakeup wakeup) {
+            return new Found(passing,
+                    Sentences.name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(), List.of());
+        } else if (stall instanceof Preempt preempt && !preempt.location().equals(Deviations.AFTER_SEND)) {
             int step = IntStream.range(0, execution.size()).filter(one -> execution.step(one).output().sent().stream()
                     .anyMatch(sent -> sent instanceof Run run && run.owner().equals(preempt.owner())
                             && preempt.location().equals(run.resumesAt())))

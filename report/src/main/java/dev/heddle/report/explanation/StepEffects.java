@@ -3,6 +3,7 @@ package dev.heddle.report.explanation;
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.event.Arrive;
 import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.event.Run;
@@ -203,6 +204,10 @@ final class StepEffects {
         Message message = execution.record().messages().get(Integer.parseInt(note.about()));
         Handover created = message.delivery();
         if (created instanceof Run run && run.resumesAt() != null) {
+            if (Depth.of(run.resumesAt()) != Depth.APPLICATION) {
+                return new Note(Kind.EVENT, Clause.of("is preempted inside %s", Depth.source(run.resumesAt())), "",
+                        note.site());
+            }
             return run.resumesAt().equals(Deviations.AFTER_SEND) ? null
                     : new Note(Kind.EVENT, Clause.of("is preempted"), "", new Note.Site(run.resumesAt(), ""));
         } else if (created instanceof Deliver deliver) {

@@ -2,7 +2,9 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.delivery.History;
 import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
@@ -53,6 +55,9 @@ final class TestExecutor implements AutoCloseable {
             "make sure the loop terminates; if the test just needs more time, start the JVM with -D"
                     + Watchdog.PROPERTY + "=60s";
 
+    /** The depths that the executions of a search take in turn. */
+    private static final List<Depth> DEPTHS = List.of(Depth.JDK, Depth.APPLICATION, Depth.APPLICATION, Depth.LIBRARIES);
+
     private static final double HURRIED = 1.0 / 3;
 
     private final TestClasses classes;
@@ -100,6 +105,8 @@ final class TestExecutor implements AutoCloseable {
         TestProgram program = open(interleaving, focus).program;
         return run(interleaving, focus, StepListener.NONE, world -> {
             world.preemptions().sharedVariables().addAll(shared);
+            world.preemptions().depth(DEPTHS.get((int) (execution.number() % DEPTHS.size())));
+            world.deviations().allowSpuriousWakeups(classes.spuriousWakeups());
             world.deviations().search(new RandomDeviations(world, seed, program.progress()::count));
         });
     }
@@ -202,7 +209,8 @@ final class TestExecutor implements AutoCloseable {
         return new Trial(chosen.isEmpty() ? interleaving : interleaving.with(chosen), program.progress(),
                 failures(program),
                 history.steps() - stepsBefore,
-                31 * sequence[0] + chosen.stream().filter(Preempt.class::isInstance).toList().hashCode(),
+                31 * sequence[0] + chosen.stream().filter(event -> event instanceof Preempt
+                        || event instanceof SpuriousWakeup).toList().hashCode(),
                 // The code of an abandoned execution may still be running.
                 opened == own ? Set.copyOf(coordinator.world().preemptions().sharedVariables()) : Set.of(),
                 opened == own ? coordinator.world().preemptions().unreached() : null);

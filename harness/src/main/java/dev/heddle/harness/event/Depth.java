@@ -1,0 +1,42 @@
+package dev.heddle.harness.event;
+
+/**
+ * The code in which an execution can be preempted. Each depth includes those before it. A location belongs to one
+ * depth, which its prefix shows, so its occurrences are counted alike at all greater depths.
+ */
+public enum Depth {
+    /** The application, as in {@code Cache.java:41}. */
+    APPLICATION(""),
+    /** The atomics, volatile fields and locks within libraries, as in {@code library:Pool.java:41}. */
+    LIBRARIES("library:"),
+    /**
+     * The JDK's concurrent classes, as in {@code jdk:ConcurrentHashMap.putVal}. The location names a method, because
+     * lines move between updates of one major version.
+     */
+    JDK("jdk:");
+
+    private final String prefix;
+
+    Depth(String prefix) {
+        this.prefix = prefix;
+    }
+
+    /** Returns the least depth at which a location is a preemption point. */
+    public static Depth of(String location) {
+        return location.startsWith(JDK.prefix) ? JDK : location.startsWith(LIBRARIES.prefix) ? LIBRARIES : APPLICATION;
+    }
+
+    public boolean includes(Depth other) {
+        return compareTo(other) >= 0;
+    }
+
+    /** Returns the location of a line or a method at this depth. */
+    public String location(String source) {
+        return prefix + source;
+    }
+
+    /** Returns the line or the method that a location names. */
+    public static String source(String location) {
+        return location.substring(of(location).prefix.length());
+    }
+}
