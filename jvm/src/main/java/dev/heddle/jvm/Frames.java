@@ -162,7 +162,7 @@ final class Frames {
                 .takeWhile(frame -> frame.getDeclaringClass() != Workers.class)
                 .dropWhile(frame -> SpecialCase.SHARED_BY_HEDDLE.appliesTo(frame.getClassName()))
                 .dropWhile(frame -> SpecialCase.MOCK_LIBRARY.appliesTo(frame.getClassName())
-                        && frame.getLineNumber() > 0)
+                        && frame.getFileName() != null)
                 .skip(1).filter(frame -> isApplication.test(frame.getClassName()) && frame.getFileName() != null)
                 .findFirst().map(Frames::location)));
     }

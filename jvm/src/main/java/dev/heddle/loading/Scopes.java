@@ -25,7 +25,7 @@ final class Scopes {
      * The names of jars with a project's tests, which end with a classifier. In a library for testing, such as
      * {@code spring-test-6.1.0.jar}, the version comes last.
      */
-    private static final Pattern TEST_JAR = Pattern.compile(
+    static final Pattern TEST_JAR = Pattern.compile(
             "(?i)(.*[-_.])?((unit|integration|functional)?tests?([-_]?(fixtures|classes|jar))?|it)\\.jar");
 
     /** The resources through which SLF4J 2 and SLF4J 1 find a backend. */
@@ -51,7 +51,7 @@ final class Scopes {
         project = readSettings(classPath);
         roots = classPath.entries().stream()
                 .filter(entry -> entry instanceof ClassPathEntry.Directory
-                        || TEST_JAR.matcher(entry.path().getFileName().toString()).matches()
+                        || TEST_JAR.matcher(String.valueOf(entry.path().getFileName())).matches()
                         || entry == classPath.entries().get(0) && entry.mentions(API))
                 .flatMap(ClassPathEntry::classes).map(Scopes::root).collect(Collectors.toCollection(HashSet::new));
         if (purpose.mainClass() != null) {

@@ -5,7 +5,6 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Heartbeat;
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.Replayer;
@@ -63,12 +62,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
 
         /** Returns a note if the schedule was recorded with different server versions, or an empty list otherwise. */
         public List<String> otherServers() {
-            List<String> recorded = executed == null ? List.of() : executed.header().servers();
-            List<String> ran = Remark.Topic.SERVER.textsIn(caveats.remarks());
-            return recorded.isEmpty() || recorded.containsAll(ran) ? List.of()
-                    : List.of("note: the schedule was recorded with " + String.join(", ", recorded)
-                            + ", but this replay"
-                            + " used " + String.join(", ", ran) + "; an exact replay requires the same major version");
+            return executed == null ? List.of() : caveats.otherVersions(executed.header().servers());
         }
 
         /** Explains the violation, if there is one. */

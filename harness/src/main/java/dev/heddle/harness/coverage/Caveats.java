@@ -44,6 +44,14 @@ public record Caveats(Set<Remark> remarks) {
                 .filter(line -> !line.isEmpty()).toList();
     }
 
+    /** Returns a note if a replay used other versions of servers or the JDK than its schedule has recorded. */
+    public List<String> otherVersions(List<String> recorded) {
+        List<String> ran = Topic.SERVER.textsIn(remarks);
+        return recorded.isEmpty() || recorded.containsAll(ran) ? List.of()
+                : List.of("note: the schedule was recorded with " + String.join(", ", recorded) + ", but this replay"
+                        + " used " + String.join(", ", ran) + "; an exact replay requires the same major version");
+    }
+
     private static String clause(String form, List<String> items, int named) {
         return items.isEmpty() ? "" : form.formatted(items.stream().limit(named).collect(Collectors.joining(", "))
                 + (items.size() > named ? " and " + (items.size() - named) + " more" : ""));

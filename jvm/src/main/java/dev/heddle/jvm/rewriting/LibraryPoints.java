@@ -33,8 +33,7 @@ final class LibraryPoints implements Opcodes {
     void mark(ClassNode type, MethodNode method) {
         // A class without a source file may be generated, under a name that differs between runs.
         String file = type.sourceFile == null ? "unknown" : type.sourceFile.replace(' ', '_');
-        if (method.name.startsWith("<") || SpecialCase.INFRASTRUCTURE.appliesTo(type.name)
-                || !ApplicationCode.contains(type.name)) {
+        if (method.name.startsWith("<") || isTool(type.name)) {
             return;
         }
         int line = 0;
@@ -49,6 +48,10 @@ final class LibraryPoints implements Opcodes {
                         method, Depth.LIBRARIES.location(file + ":" + line), Code.call(handlers.get(handler))));
             }
         }
+    }
+
+    private static boolean isTool(String name) {
+        return SpecialCase.INFRASTRUCTURE.appliesTo(name) || !ApplicationCode.contains(name);
     }
 
     private SyncOperation operation(AbstractInsnNode instruction) {

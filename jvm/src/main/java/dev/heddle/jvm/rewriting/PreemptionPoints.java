@@ -32,6 +32,9 @@ final class PreemptionPoints implements Opcodes {
     private static final Pattern MUTABLE = Pattern.compile("java/util/\\w*(Map|Set|List|Queue|Deque|Collection|Iterator"
             + "|Calendar)|java/lang/(Iterable|StringBuilder|Appendable)|java/text/\\w*Format|java/util/regex/Matcher"
             + "|java/security/MessageDigest|scala/collection/(mutable/.*|Iterator|Iterable\\w*|(Map|Set|Seq)(Ops)?)");
+    /** The thread-safe methods that never wait, and so would let no other thread run without a preemption point. */
+    private static final Pattern NON_BLOCKING = Pattern.compile(
+            "java/util/concurrent/(atomic/|Concurrent|CopyOnWrite).*\\.\\w+|java/lang/Thread\\.(start|interrupt)");
     /** The JDK methods that iterate over a collection argument. */
     private static final Pattern TRAVERSING = Pattern.compile("java/util/\\w+\\.(<init>|copyOf|\\w+All)"
             + "|java/util/Collections\\.(sort|shuffle|max|min)|java/lang/String\\.(join|valueOf)");
@@ -78,9 +81,8 @@ final class PreemptionPoints implements Opcodes {
 
     /** Returns true for a method reference such as {@code list::add}, which needs its own source location. */
     static boolean isAccess(Handle target) {
-        MethodInsnNode call = new MethodInsnNode(INVOKEVIRTUAL, target.getOwner(), target.getName(), target.getDesc());
-        return target.getTag() != H_INVOKESTATIC
-                && (MUTABLE.matcher(call.owner).matches() || SyncOperation.of(call, call.owner) != null);
+        return target.getTag() != H_INVOKESTATIC && (MUTABLE.matcher(target.getOwner()).matches()
+                || NON_BLOCKING.matcher(target.getOwner() + "." + target.getName()).matches());
     }
 
     static boolean isConcurrent(String owner) {

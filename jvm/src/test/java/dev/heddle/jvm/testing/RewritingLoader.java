@@ -14,9 +14,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 
-/** A class loader that rewrites the classes of one package as those of an application. */
+/** A class loader that rewrites one package as an application, and another as its library. */
 public final class RewritingLoader extends ClassLoader implements RewriterOwner {
     private static final String PACKAGE = "dev/heddle/programs/";
+    private static final String LIBRARY = "com/example/library/";
 
     private final Map<String, byte[]> generated;
     private final ClassRewriter rewriter;
@@ -47,6 +48,9 @@ public final class RewritingLoader extends ClassLoader implements RewriterOwner 
     @Override
     public Scope scope(String className) {
         String name = className.replace('.', '/');
+        if (name.startsWith(LIBRARY)) {
+            return Scope.LIBRARY;
+        }
         return name.startsWith(PACKAGE) || generated.containsKey(name) ? Scope.APPLICATION : Scope.JDK;
     }
 
@@ -66,7 +70,7 @@ public final class RewritingLoader extends ClassLoader implements RewriterOwner 
 
     private Class<?> define(String name) {
         Class<?> loaded = findLoadedClass(name);
-        if (loaded == null && scope(name.replace('.', '/')) == Scope.APPLICATION) {
+        if (loaded == null && scope(name.replace('.', '/')) != Scope.JDK) {
             byte[] bytes = rewriter.rewrite(BranchProbes.addTo(bytes(name.replace('.', '/'))));
             loaded = defineClass(name, bytes, 0, bytes.length);
             IdentityHashes.assignByName(loaded);

@@ -181,6 +181,7 @@ public final class Settings {
             "failOnWarnings", new Role(EXISTING_TESTS, PROCESS),
             FLAG,
             "Fail a test if one of its threads dies or stays blocked.");
+
     public static final Setting<Boolean> SPURIOUS_WAKEUPS = add(
             "spuriousWakeups", new Role(EXISTING_TESTS, SEARCH), FLAG,
             "Let Object.wait, Condition.await and LockSupport.park return for no reason, as Java allows.");

@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.NumberedExecution;
@@ -223,6 +224,8 @@ final class ClassSearch {
                 warnings.addKept(check, trial);
                 if (trial.tests().contains(test) || trial.passed(test)) {
                     tally(test).addKept(test, trial);
+                    Caveats caveats = new Caveats(Set.copyOf(trial.progress().remarks()));
+                    tally(test).otherVersions.addAll(caveats.otherVersions(kept.header().servers()));
                     if (trial.passed(test) && options.plan().executions() > 0
                             && options.known().lists(subject.className() + "#" + test)) {
                         confirmFix(test, trial.interleaving().selection());

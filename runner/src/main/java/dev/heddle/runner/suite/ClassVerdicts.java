@@ -153,6 +153,9 @@ final class ClassVerdicts {
             return of(test, Kind.UNSUPPORTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
                     List.of("fix: " + tally.rejection.remedy()));
         }
+        if (tally.passing != null && !tally.otherVersions.isEmpty()) {
+            return of(test, Kind.PASSED, tally, "", List.copyOf(tally.otherVersions));
+        }
         AcceptedFailures known = files.options().known();
         if (tally.passing != null && known.hasSchedule(name(test)) && !stopped.getAsBoolean()) {
             return of(test, Kind.FIXED, tally, "now passes in its saved schedule; remove it from " + known.file(),

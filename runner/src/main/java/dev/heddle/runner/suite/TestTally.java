@@ -26,6 +26,9 @@ final class TestTally {
     /** True if {@link #failing} is the replay of a regression schedule. */
     boolean kept;
 
+    /** The notes about regression schedules that were recorded with another JDK or other servers. */
+    final Set<String> otherVersions = new TreeSet<>();
+
     /** A passing trial, or null. */
     Trial passing;
 

@@ -198,6 +198,18 @@ class WholeBuildTest {
     }
 
     @Test
+    void aReplaySaysIfItsScheduleNeedsAnotherJdk() {
+        Schedule inside = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null)
+                .with(List.of(new Preempt(TestProgram.NODE, "jdk:ConcurrentHashMap.get", 1))).schedule("joins");
+        SuiteOptions options = options(new InterleavingPlan(1, null, 0, InterleavingPlan.UNTIMED),
+                AcceptedFailures.NONE, new Schedule(inside.header().withServers(List.of("jdk-11")), inside.events()));
+
+        assertEquals(List.of("note: the schedule was recorded with jdk-11, but this replay used jdk-"
+                + Runtime.version().feature() + "; an exact replay requires the same major version"),
+                run("Mixed", options, 1).get("joins").details());
+    }
+
+    @Test
     void aReplaySaysIfItsScheduleNoLongerFits() {
         Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null);
         TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestProgram.NODE, "Mixed.java:999", 1))), "joins");

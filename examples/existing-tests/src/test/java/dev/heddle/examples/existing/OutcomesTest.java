@@ -98,6 +98,13 @@ class OutcomesTest {
     }
 
     @Test
+    void aCallToAMockCanBePreempted() {
+        Map<String, TestVerdict> verdicts = judge("kits.SharedMock", 30);
+        assertOutcome(Kind.FLAKY, verdicts.get("inline"));
+        assertOutcome(Kind.FLAKY, verdicts.get("subclass"));
+    }
+
+    @Test
     void theFixedOrderDoesNotFlake() {
         for (String seed : List.of("1", "2", "3")) {
             assertOutcome(Kind.PASSED, judge("ordinary.R15MockNotAwaited", 1, "heddle.seed", seed).get("racy"));
