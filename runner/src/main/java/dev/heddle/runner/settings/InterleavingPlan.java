@@ -8,12 +8,17 @@ import dev.heddle.harness.schedule.StartDate;
  * @param beginsAt the clock's start date, or null for the default. A regression schedule has its own.
  * @param executions the maximum number of schedules per class. The first is the default schedule; 0 only replays.
  * @param nanos the real time after which only default schedules are started, or {@link #UNTIMED}
+ * @param spuriousWakeups true if a search may end waits spuriously
  */
-public record InterleavingPlan(long seed, StartDate beginsAt, int executions, long nanos) {
+public record InterleavingPlan(long seed, StartDate beginsAt, int executions, long nanos, boolean spuriousWakeups) {
     /** The number of schedules if there is no other limit. */
     public static final int EXECUTIONS = 100;
 
     public static final long UNTIMED = Long.MAX_VALUE;
+
+    public InterleavingPlan(long seed, StartDate beginsAt, int executions, long nanos) {
+        this(seed, beginsAt, executions, nanos, false);
+    }
 
     /** Returns the plan for the user's settings. */
     public static InterleavingPlan of(SettingValues values) {

@@ -81,7 +81,8 @@ public final class Settings {
             of("DATE", StartDate::parse),
             "The clock's start time, such as 2028-02-29 or 2028-02-29T23:59:30Z. Default: the"
                     + " scenario's, or else 2026-01-01.",
-            TEST_PLAN.bind((plan, date) -> new InterleavingPlan(plan.seed(), date, plan.executions(), plan.nanos())));
+            TEST_PLAN.bind((plan, date) -> new InterleavingPlan(
+                    plan.seed(), date, plan.executions(), plan.nanos(), plan.spuriousWakeups())));
 
     public static final Setting<List<String>> FAULTS = add("faults", new Role(SCENARIOS, EXECUTION),
             names("LIST|none|all", LIST),
@@ -184,7 +185,9 @@ public final class Settings {
 
     public static final Setting<Boolean> SPURIOUS_WAKEUPS = add(
             "spuriousWakeups", new Role(EXISTING_TESTS, SEARCH), FLAG,
-            "Let Object.wait, Condition.await and LockSupport.park return for no reason, as Java allows.");
+            "Let Object.wait, Condition.await and LockSupport.park return for no reason, as Java allows.",
+            TEST_PLAN.bind((plan, allowed) -> new InterleavingPlan(
+                    plan.seed(), plan.beginsAt(), plan.executions(), plan.nanos(), allowed)));
 
     public static final Setting<Boolean> ACCEPT_UNSUPPORTED = add(
             "acceptUnsupported", new Role(EXISTING_TESTS, PROCESS),

@@ -35,8 +35,8 @@ public record SuiteOptions(
         Optional<Schedule> only = values.find(Settings.SCHEDULE).map(file -> read(file.toString()));
         InterleavingPlan plan = InterleavingPlan.of(values);
         List<Schedule> kept = only.map(List::of).orElseGet(() -> regressions(values.get(Settings.REGRESSIONS)));
-        return new SuiteOptions(classes.withSpuriousWakeups(values.get(Settings.SPURIOUS_WAKEUPS)),
-                plan, kept, only.isPresent() ? AcceptedFailures.NONE : values.accepted(), out, replayCommand);
+        return new SuiteOptions(
+                classes, plan, kept, only.isPresent() ? AcceptedFailures.NONE : values.accepted(), out, replayCommand);
     }
 
     /** Returns the test schedules in a directory, which need not exist. */

@@ -120,6 +120,7 @@ public final class SuiteRun {
     private void work(ClassScheduler scheduler) {
         TestExecutor executor = Objects.requireNonNullElseGet(
                 spare == null ? null : spare.poll(), () -> new TestExecutor(options.classes(), control::stopRequested));
+        executor.allowSpuriousWakeups(options.plan().spuriousWakeups());
         ClassScheduler.Work work = null;
         try {
             while ((work = scheduler.next(work)) != null) {

@@ -6,23 +6,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The test classes and their libraries, and the behavior of the JVM that runs them.
+ * The test classes and their libraries.
  *
  * @param path the directories and jars
  * @param assertions true if {@code assert} statements are enabled
- * @param spuriousWakeups true if a search may end waits spuriously
  */
-public record TestClasses(List<Path> path, boolean assertions, boolean spuriousWakeups) {
+public record TestClasses(List<Path> path, boolean assertions) {
     public TestClasses {
         path = List.copyOf(path);
-    }
-
-    public TestClasses(List<Path> path, boolean assertions) {
-        this(path, assertions, false);
-    }
-
-    TestClasses withSpuriousWakeups(boolean allowed) {
-        return new TestClasses(path, assertions, allowed);
     }
 
     /**

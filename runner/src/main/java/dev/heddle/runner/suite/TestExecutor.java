@@ -66,6 +66,7 @@ final class TestExecutor implements AutoCloseable {
     private TestLoader loader;
     private Opened opened;
     private boolean hurried;
+    private boolean spuriousWakeups;
     private long deadlineNanos;
 
     /** Returns true if no further execution may start; see {@link #beforeDeadline}. */
@@ -106,7 +107,7 @@ final class TestExecutor implements AutoCloseable {
         return run(interleaving, focus, StepListener.NONE, world -> {
             world.preemptions().sharedVariables().addAll(shared);
             world.preemptions().depth(DEPTHS.get((int) (execution.number() % DEPTHS.size())));
-            world.deviations().allowSpuriousWakeups(classes.spuriousWakeups());
+            world.deviations().allowSpuriousWakeups(spuriousWakeups);
             world.deviations().search(new RandomDeviations(world, seed, program.progress()::count));
         });
     }
@@ -165,6 +166,11 @@ final class TestExecutor implements AutoCloseable {
         } finally {
             tooLate = () -> false;
         }
+    }
+
+    /** Sets whether later searches may end waits spuriously. */
+    void allowSpuriousWakeups(boolean allowed) {
+        spuriousWakeups = allowed;
     }
 
     boolean isStopped() {

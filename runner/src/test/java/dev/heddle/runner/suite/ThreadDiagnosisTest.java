@@ -1,8 +1,10 @@
 package dev.heddle.runner.suite;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,16 @@ class ThreadDiagnosisTest {
         assertExplained("LateThread", "expectsTheOrderOfStarts",
                 "(\\d)\\. \\S+ +second starts.*\\d\\. \\S+ +first starts"
                         + ".*It passes if this happens before step \\1: first starts");
+    }
+
+    @Test
+    void waitsWakeSpuriouslyOnlyOnRequest() throws ClassNotFoundException {
+        Class<?> type = Class.forName("dev.heddle.awkward.UnguardedWait");
+        for (String allowed : List.of("true", "false")) {
+            String text = String.join("\n", EmbeddedSuite.simulate(type, List.of("expectsAReply"), 10,
+                    Map.of("heddle.spuriousWakeups", allowed, "heddle.seed", "1")::get).get(0).lines());
+            assertEquals(Boolean.valueOf(allowed), text.contains("does not wake up spuriously at UnguardedWait"), text);
+        }
     }
 
     @Test
