@@ -37,6 +37,8 @@ public final class Instructions {
 
     /** Like {@link SharedAccesses#watching}, for the simulations that are also preempted outside the application. */
     static int watchingInside;
+    /** A thread whose step has reached {@link #MAX_LOOP_ACCESSES}, or null. It only saves that thread a lookup. */
+    private static Thread computing;
 
     private Instructions() {}
 
@@ -302,15 +304,26 @@ public final class Instructions {
 
     /** Called before an array element access in a loop. */
     public static void elementInLoop(Object array, int index, boolean writes, String location) {
-        if (SharedAccesses.watching != 0 && admitsLoopAccess()) {
+        if (SharedAccesses.watching != 0 && computing != Thread.currentThread() && admitsLoopAccess()) {
             element(array, index, writes, location);
+        }
+    }
+
+    /** Called whenever a real thread begins a step, or changes the simulated thread that it runs. */
+    static void endComputation() {
+        if (computing != null) {
+            computing = null;
         }
     }
 
     private static boolean admitsLoopAccess() {
         SimulatedThread thread = SimulatedThread.current();
-        if (thread == null || thread.loopAccesses == MAX_LOOP_ACCESSES
-                || !thread.process.jvm.accesses.canInterleave(thread)) {
+        if (thread == null || !thread.process.jvm.accesses.canInterleave(thread)) {
+            return false;
+        } else if (thread.loopAccesses == MAX_LOOP_ACCESSES) {
+            if (computing == null) {
+                computing = Thread.currentThread();
+            }
             return false;
         }
         thread.loopAccesses++;

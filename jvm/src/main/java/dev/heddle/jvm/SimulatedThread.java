@@ -154,6 +154,7 @@ public final class SimulatedThread {
         state = State.ENDED;
         process.jvm.locks.ended(this);
         real.giveBack();
+        Instructions.endComputation();
     }
 
     /** Returns true for an application thread, and false for a worker. */
@@ -380,6 +381,7 @@ public final class SimulatedThread {
 
     private void beginRunning() {
         loopAccesses = 0;
+        Instructions.endComputation();
         if (process.node() != null && !process.isContainer()) {
             process.jvm.observed = process;
             process.jvm.accesses.update();
