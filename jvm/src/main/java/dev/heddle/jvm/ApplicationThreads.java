@@ -87,6 +87,7 @@ public final class ApplicationThreads {
             jvm.world.threads().fail(error);
         }
         thread.state = State.ENDED;
+        thread.spinning.endRunning();
         liveCount--;
         if (process.isAlive() && outlastsMain(thread)) {
             process.onThreadEnd.run();

@@ -14,6 +14,7 @@ import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.Variable;
+import dev.heddle.jvm.spin.Tracing;
 import java.lang.invoke.CallSite;
 import java.lang.invoke.ConstantCallSite;
 import java.lang.invoke.MethodHandle;
@@ -173,6 +174,10 @@ public final class Instructions {
         if (ExecutionThreads.anyIsAborting()) {
             endIfAborted();
         }
+        Spinning spinning = Tracing.isRequested() ? Spinning.current() : null;
+        if (spinning != null) {
+            spinning.repeat();
+        }
     }
 
     private static void endIfAborted() {
@@ -197,6 +202,40 @@ public final class Instructions {
         if (thread != null) {
             thread.spinning.pass(location);
         }
+    }
+
+    /** Called before a loop that keeps no state in local variables. */
+    public static void enterLoop() {
+        Spinning spinning = Tracing.isRequested() ? Spinning.current() : null;
+        if (spinning != null) {
+            spinning.enterLoop();
+        }
+    }
+
+    /** Called between the iterations of a loop that keeps no state in local variables. */
+    public static void iterate() {
+        Spinning spinning = Spinning.current();
+        if (spinning != null) {
+            spinning.iterate();
+        }
+    }
+
+    /** Called before code that may change the heap. */
+    public static void change() {
+        attempted(true);
+    }
+
+    /** Called after an operation such as a compare-and-set, which only polls unless it succeeds. */
+    public static void attempted(boolean succeeded) {
+        Spinning spinning = Tracing.isRequested() ? Spinning.current() : null;
+        if (spinning != null) {
+            spinning.attempted(succeeded);
+        }
+    }
+
+    /** Called at the start of a {@code catch} block. */
+    public static void recover() {
+        Spinning.countException();
     }
 
     /** Called before the application reads the monotonic clock. */
@@ -250,8 +289,9 @@ public final class Instructions {
 
     /** Called before a mock handles a call. Each call changes the mock, which records it. */
     public static void callMock(Object handler) {
+        Spinning.countMockCall();
         SimulatedThread thread = SharedAccesses.watching == 0 ? null : SimulatedThread.current();
-        if (thread != null && thread.process.jvm.accesses.isWatched(thread)) {
+        if (thread != null && thread.process.jvm.accesses.isWatched(thread, MOCK)) {
             String location = Frames.callerOfMock(thread.process::isApplication).orElse(MOCK);
             thread.process.jvm.accesses.synchronizeInside(thread, handler, MOCK, true, location);
         }

@@ -104,7 +104,7 @@ final class SharedAccesses {
      * variable}.
      */
     void access(SimulatedThread thread, Access access, String variable, boolean writes, String location) {
-        if (isWatched(thread)) {
+        if (isWatched(thread, location)) {
             if (jvm.isPreempted()) {
                 lookForWitness(thread, access, location);
             }
@@ -118,7 +118,7 @@ final class SharedAccesses {
 
     /** Called before an operation on a variable that cannot have a data race, such as a volatile field. */
     void safeAccess(SimulatedThread thread, Object object, String variable, boolean writes, String location) {
-        if (isWatched(thread)) {
+        if (isWatched(thread, location)) {
             Sharing sharing = nearMisses.record(variable, object, user(thread), writes, location);
             reach(thread, sharing, null, location);
         }
@@ -126,7 +126,7 @@ final class SharedAccesses {
 
     /** Called before an operation on an object that is meant to be shared, such as a lock. */
     void synchronize(SimulatedThread thread, Object object, String variable, boolean writes, String location) {
-        if (!isWatched(thread)) {
+        if (!isWatched(thread, location)) {
             return;
         }
         Object target = object;
@@ -147,7 +147,7 @@ final class SharedAccesses {
     static void inside(Object object, String variable, boolean writes, String location) {
         SimulatedThread thread = SimulatedThread.current();
         SharedAccesses own = thread == null ? null : thread.process.jvm.accesses;
-        if (own != null && own.countedInside && own.isWatched(thread)) {
+        if (own != null && own.countedInside && own.isWatched(thread) && !thread.spinning.sampler.skips(location)) {
             Depth needed = Depth.of(location);
             if (own.preemptions.depth().includes(needed) && (needed != Depth.JDK || isCalledByApplication())) {
                 own.synchronizeInside(thread, object, variable, writes, location);
@@ -205,7 +205,7 @@ final class SharedAccesses {
 
     /** Called before any other operation at which a thread can be preempted. */
     void operation(SimulatedThread thread, boolean shared, String location) {
-        if (isWatched(thread)) {
+        if (isWatched(thread, location)) {
             reach(thread, shared ? Sharing.SHARED : Sharing.NONE, null, location);
         }
         noteOperation(thread, location);
@@ -305,6 +305,10 @@ final class SharedAccesses {
 
     boolean isWatched(SimulatedThread thread) {
         return enabled && canInterleave(thread);
+    }
+
+    boolean isWatched(SimulatedThread thread, String location) {
+        return isWatched(thread) && thread.spinning.sampler.admits(location);
     }
 
     /** Returns true if a schedule could preempt a thread now, whether or not this one does. */

@@ -7,6 +7,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.suite.LeftoverThreads;
 import dev.heddle.harness.world.Census;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
@@ -39,6 +40,9 @@ public final class SimulatedProcess {
     final ApplicationThreads threads;
     private final List<Runnable> resources = new ArrayList<>();
     private final List<Runnable> onKill = new ArrayList<>();
+    /** The suspended threads that may be in an idle loop, and have seen all changes so far. */
+    final List<Spinning> probing = new ArrayList<>();
+    LeftoverThreads leftovers = new LeftoverThreads();
     StaticState statics;
     ClassLoader loader;
     /** The environment variables, or null if they are those of Heddle's own process. */
@@ -82,6 +86,11 @@ public final class SimulatedProcess {
         loader = jvm.loader;
         startNanos = jvm.port.nowNanos();
         incarnation = node == null ? 0 : node.incarnation();
+    }
+
+    public void trackLeftovers(LeftoverThreads tracker) {
+        leftovers = tracker;
+        tracker.numberEventsBy(jvm.port::nextSerial);
     }
 
     /** Returns the process that the calling thread runs or observes, or null outside of a simulation. */

@@ -14,6 +14,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.suite.LeftoverThreads;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.race.Access;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class SimulatedThread {
 
     final SimulatedProcess process;
     final Spinning spinning = new Spinning(this);
+    final LeftoverThreads.Membership membership;
     /** The objects whose intrinsic locks the thread has taken; it may have released some of them since. */
     final List<Object> locked = new ArrayList<>();
     String name;
@@ -88,6 +90,7 @@ public final class SimulatedThread {
     SimulatedThread(SimulatedProcess process, String name) {
         this.process = process;
         this.name = name;
+        membership = process.leftovers.newMembership();
     }
 
     /** Returns the simulated thread that the calling thread runs, or null. */
@@ -145,13 +148,14 @@ public final class SimulatedThread {
     void mount(Carrier on, Endpoint actor) {
         owner = actor;
         state = State.RUNNING;
-        spinning.reset();
+        membership.handle(pool == null ? null : process.jvm.port.handled());
         real.borrow(on);
         beginRunning();
     }
 
     void unmount() {
         state = State.ENDED;
+        spinning.endRunning();
         process.jvm.locks.ended(this);
         real.giveBack();
         Instructions.endComputation();
@@ -227,10 +231,7 @@ public final class SimulatedThread {
         });
     }
 
-    /**
-     * Starts a section that is not preempted, and whose accesses do not count as races. Returns the action that ends
-     * it.
-     */
+    /** Starts a section without preemption and race detection. Returns the action that ends it. */
     public Runnable withoutPreemption() {
         atomic++;
         return () -> atomic--;
@@ -269,7 +270,7 @@ public final class SimulatedThread {
 
     /** Records that the thread reads a clock, which it may do in order to busy-wait. */
     public void readsClock() {
-        spinning.spend(Spinning.CLOCK_NANOS);
+        spinning.countClockRead();
     }
 
     /** Returns true if the thread is waiting without a timeout. */
@@ -283,8 +284,20 @@ public final class SimulatedThread {
             process.jvm.port.cancel(timeout);
             timeout = null;
         }
+        if (state != State.BLOCKED) {
+            membership.inherit();
+        }
         state = State.READY;
         process.jvm.port.ready(new NamedTask(owner, Deviations.RESUME, false), this::resume);
+    }
+
+    /** Moves the thread's timeout forward, unless it is due within the given time. */
+    void wakeWithin(long nanos) {
+        Port port = process.jvm.port;
+        if (timeout != null && timeout.deadlineNanos() > port.nowNanos() + nanos && port.cancel(timeout)) {
+            timeout = new WakeUp(this, port.nowNanos() + nanos);
+            port.arm(timeout);
+        }
     }
 
     /** Called when a wait times out. */
@@ -325,6 +338,7 @@ public final class SimulatedThread {
         try {
             handled = jvm.port.handled();
             suspensions++;
+            spinning.endRunning();
             interrupted = Thread.interrupted();
             jvm.locks.suspended(this);
             jvm.suspended.add(this);
@@ -386,6 +400,7 @@ public final class SimulatedThread {
             process.jvm.observed = process;
             process.jvm.accesses.update();
         }
+        spinning.beginRunning();
     }
 
     private void requireAlive() {

@@ -1,25 +1,35 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.fuzz.Watchdog;
-import java.util.HashSet;
+import dev.heddle.harness.world.World;
+import dev.heddle.jvm.spin.IdleDetector;
+import dev.heddle.jvm.spin.LoopSampler;
+import dev.heddle.jvm.spin.Tracing;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
  * The busy-wait detector. It charges a thread simulated time for loop iterations, so that a loop which waits
  * for the clock or for another thread eventually terminates. The charges are at most ten times what the operations take
  * on a real machine, apart from the first pauses of {@link #giveWay}.
+ *
+ * <p>An {@linkplain IdleDetector idle loop} need not earn its time. It pauses until another thread of its process has
+ * run, or for a fraction of its wait so far if it reads a clock.
  */
 final class Spinning {
     /** The cost of an operation that may be polling for a change, and the cost of reading a clock. */
     static final int POLL_NANOS = 50;
-    static final int CLOCK_NANOS = 200;
+    private static final int CLOCK_NANOS = 200;
     /** The costs of {@link Thread#onSpinWait} and of {@link Thread#yield}. */
     static final int SPIN_NANOS = 400;
     static final int YIELD_NANOS = 5_000;
     /** The cost of {@link Thread#start}. */
     private static final int START_NANOS = 1_000;
+    /** The costs of the slow operations, which capture a stack trace. Only loops without a counter pay them. */
+    private static final int EXCEPTION_NANOS = 10_000;
+    private static final int MOCK_NANOS = 100_000;
+    /** The cost of any loop iteration in a thread that an earlier test left behind. */
+    private static final int LEFTOVER_NANOS = 5;
 
     /** The accumulated cost at which a thread first pauses, and the pause length for a thread that yields. */
     private static final long FIRST_PAUSE_NANOS = 500_000;
@@ -42,20 +52,15 @@ final class Spinning {
      * thread may poll forever.
      */
     private static final int LIMIT_FACTOR = 6;
-    /** A thread is in a loop if this many samples in a row show stacks that were seen before. */
-    private static final int REPEATS_IN_LOOP = 12;
-
-    /** The number of samples after which any work counts as a loop, such as a recursive search with a deadline. */
-    private static final int MAX_SAMPLES = 2_000;
     /** The number of empty non-blocking selects after which a thread counts as waiting. */
     private static final int MAX_EMPTY_SELECTS = 10;
+    /** The number of exceptions that cost nothing, because libraries catch many while they start. */
+    private static final int FREE_EXCEPTIONS = 1_000;
 
+    final LoopSampler sampler = new LoopSampler();
     private final SimulatedThread thread;
-
-    /** The stacks that were sampled when a pause was due. */
-    private final Set<List<String>> stacks = new HashSet<>();
-    private int samples;
-    private int repeats;
+    private final IdleDetector idle = new IdleDetector();
+    private final Tracing tracing = new Tracing();
 
     /** The cost accumulated since the last pause, and the threshold at which the next pause is due. */
     private long owedNanos;
@@ -78,33 +83,166 @@ final class Spinning {
     private long placesLater;
     private int passed;
     private int emptySelects;
+    private long exceptions;
+    /** The cost of the slow operations in the current iteration. */
+    private long slowNanos;
     private boolean pausing;
-
-    /** The thread's suspension count after its last pause. */
-    private int suspensions;
+    /** True during the pause of an idle loop. */
+    private boolean idling;
 
     Spinning(SimulatedThread thread) {
         this.thread = thread;
     }
 
-    void reset() {
+    /** Returns the calling thread's busy-wait detector, or null if the thread cannot pause. */
+    static Spinning current() {
+        SimulatedThread thread = SimulatedThread.current();
+        return thread != null && thread.spinning.canPause() ? thread.spinning : null;
+    }
+
+    private void reset() {
         owedNanos = 0;
         dueNanos = FIRST_PAUSE_NANOS;
-        stacks.clear();
+        sampler.reset();
         emptySelects = 0;
-        samples = 0;
-        repeats = 0;
+        exceptions = 0;
+        slowNanos = 0;
+        idle.reset();
         pausedNanos = 0;
         waitedNanos = 0;
         lastPauseNanos = 0;
         handoffNanos = 0;
         placesAfter = 0;
         placesLater = 0;
-        suspensions = thread.suspensions;
     }
 
     boolean isPausing() {
         return pausing;
+    }
+
+    /** Called before the thread starts or resumes. */
+    void beginRunning() {
+        thread.process.probing.remove(this);
+        World world = thread.process.jvm.world;
+        // A test need not watch a loop again until another thread could run during a preemption.
+        if (!pausing || !world.deviations().areEnabled() || world.model().hasWorkSoon()) {
+            sampler.forgetVisits();
+        }
+        thread.membership.run();
+        updateTracing();
+    }
+
+    /** Called when the thread is suspended or has ended. Lets the idle threads of its process see its changes. */
+    void endRunning() {
+        tracing.request(false);
+        boolean staysInLoop = pausing || thread.state == SimulatedThread.State.PREEMPTED;
+        List<Spinning> probing = thread.process.probing;
+        if (!probing.isEmpty() && !(staysInLoop && idle.idleNanos() > 0) && thread.process.isAlive()) {
+            for (Spinning other : probing) {
+                other.idle.invalidate();
+                if (other.idling) {
+                    other.thread.wakeWithin(other.reactionNanos());
+                }
+            }
+            probing.clear();
+        }
+        if (!staysInLoop) {
+            reset();
+        } else if (idle.isProbing()) {
+            probing.add(this);
+        }
+    }
+
+    private void updateTracing() {
+        tracing.request(idle.isProbing() || thread.membership.isLeftover());
+    }
+
+    void enterLoop() {
+        idle.recordLoopEntry();
+    }
+
+    private void change() {
+        idle.recordSideEffect();
+        updateTracing();
+    }
+
+    void attempted(boolean succeeded) {
+        if (succeeded) {
+            change();
+        } else {
+            idle.recordPoll();
+        }
+    }
+
+    /** Records an iteration of a loop that keeps no state in local variables. */
+    void iterate() {
+        if (!idle.iterate()) {
+            payForSlowOperations();
+        } else if (mayPause()) {
+            long start = thread.process.jvm.port.nowNanos();
+            owedNanos = 0;
+            idling = true;
+            sleep(idlePauseNanos());
+            idle.resumeAfter(Math.max(1, thread.process.jvm.port.nowNanos() - start));
+        } else {
+            idle.recordSideEffect();
+        }
+        updateTracing();
+    }
+
+    /** Returns the pause of an idle loop. It is finite, because not every change comes from a thread. */
+    private long idlePauseNanos() {
+        long nanos = idle.readsClock()
+                ? Math.max(YIELD_NANOS, idle.idleNanos() / PRECISION)
+                : Math.max(FIRST_PAUSE_NANOS, idle.idleNanos());
+        return Math.min(nanos, idle.isStale() ? reactionNanos() : LONGEST_PAUSE_NANOS);
+    }
+
+    /** Returns the time that an idle loop takes to see a change. It grows, so that not every step wakes the thread. */
+    private long reactionNanos() {
+        return Math.max(HANDOFF_NANOS, Math.min(GIVE_WAY_NANOS, idle.idleNanos() / PRECISION));
+    }
+
+    /** Records an iteration of any loop. A leftover thread must let the test run even if it never polls. */
+    void repeat() {
+        if (thread.membership.isLeftover()) {
+            spend(LEFTOVER_NANOS);
+            payForSlowOperations();
+        }
+    }
+
+    static void countException() {
+        Spinning own = current();
+        if (own != null && ++own.exceptions > FREE_EXCEPTIONS) {
+            own.slowNanos += EXCEPTION_NANOS;
+        }
+    }
+
+    static void countMockCall() {
+        Spinning own = current();
+        if (own != null) {
+            own.change();
+            own.slowNanos += MOCK_NANOS;
+        }
+    }
+
+    /** Charges the thread between two iterations, so that it does not always pause while it holds a lock. */
+    private void payForSlowOperations() {
+        long nanos = slowNanos;
+        slowNanos = 0;
+        if (nanos > 0 && !sampler.isRepeating()) {
+            spend(nanos);
+        } else if (nanos > 0 && (owedNanos += nanos) >= dueNanos) {
+            owedNanos = 0;
+            pause(FIRST_PAUSE_NANOS);
+        }
+    }
+
+    void countClockRead() {
+        if (canPause()) {
+            idle.recordClockRead();
+            spend(CLOCK_NANOS);
+        }
     }
 
     /** Records that the thread passes a source location in a loop. Only the lowest six bits of its number count. */
@@ -118,8 +256,12 @@ final class Spinning {
     }
 
     /** Charges the thread for an operation. */
-    void spend(int nanos) {
-        if (canPause() && (owedNanos += nanos) >= dueNanos) {
+    void spend(long nanos) {
+        if (!canPause()) {
+            return;
+        }
+        idle.recordPoll();
+        if ((owedNanos += nanos) >= dueNanos) {
             owedNanos = 0;
             if (handoffNanos > 0 || isInLoop()) {
                 pause(FIRST_PAUSE_NANOS);
@@ -134,9 +276,12 @@ final class Spinning {
     void giveWay(int nanos) {
         if (!canPause()) {
             return;
-        } else if (handoffNanos > 0) {
+        } else if (handoffNanos > 0 || idle.idleNanos() > 0) {
             spend(POLL_NANOS);
         } else if (pausedNanos < PRECISION * GIVE_WAY_NANOS || (owedNanos += nanos) >= nextPause(GIVE_WAY_NANOS)) {
+            if (!thread.process.jvm.isPreempted()) {
+                change();
+            }
             owedNanos = 0;
             pause(GIVE_WAY_NANOS);
         }
@@ -182,25 +327,12 @@ final class Spinning {
     }
 
     private boolean canPause() {
-        if (suspensions != thread.suspensions) {
-            // The thread has waited for another reason since its last pause, so it is not spinning.
-            reset();
-        }
         return thread.carrier.initialization == null && thread.process.node() != null;
     }
 
-    /**
-     * Samples the stack, and returns true if the thread has stopped reaching new locations. Other long-running work,
-     * such as Spring's startup, must not pause, because its poll count depends on what the JDK has cached.
-     */
     private boolean isInLoop() {
-        if (samples == MAX_SAMPLES) {
-            return true;
-        }
-        samples++;
-        boolean isNew = thread.carrier.outside(() -> stacks.add(Frames.ofApplication(Thread.currentThread())));
-        repeats = isNew ? 0 : repeats + 1;
-        return repeats >= REPEATS_IN_LOOP;
+        return sampler.isExhausted()
+                || thread.carrier.outside(() -> sampler.sample(Frames.ofApplication(Thread.currentThread())));
     }
 
     private long nextPause(long shortestNanos) {
@@ -209,29 +341,44 @@ final class Spinning {
                 : Math.max(shortestNanos, Math.min(LONGEST_PAUSE_NANOS, waitedNanos / PRECISION));
     }
 
-    private void pause(long shortestNanos) {
+    /** Returns true if the thread can pause here. Throws if a handler or task has been in its loop for too long. */
+    private boolean mayPause() {
         long limitNanos = LIMIT_FACTOR * Watchdog.stepLimitNanos();
-        if (thread.pool != null && pausedNanos >= limitNanos) {
+        if (thread.pool != null && pausedNanos + idle.idleNanos() >= limitNanos
+                && !thread.membership.isLeftover()) {
             throw thread.refuse(
                     "has been running in a loop for " + TimeUnit.NANOSECONDS.toSeconds(limitNanos)
                             + " s of simulated time",
                     "exit the loop, or make it sleep or block on a lock or queue; if it is just slow, start"
                             + " the JVM with -D" + Watchdog.PROPERTY + "=60s",
                     true);
-        } else if (Frames.canBePreempted(thread)) {
+        }
+        return Frames.canBePreempted(thread);
+    }
+
+    private void pause(long shortestNanos) {
+        if (mayPause()) {
             adaptToHandoffs();
             long nanos = nextPause(shortestNanos);
             lastPauseNanos = nanos;
             pausedNanos += nanos;
             waitedNanos += nanos;
             dueNanos = nextPause(FIRST_PAUSE_NANOS);
-            pausing = true;
-            try {
-                thread.await(SimulatedThread.State.SLEEPING, nanos);
-            } finally {
-                pausing = false;
+            if (thread.membership.isLeftover()) {
+                // After a second, the thread gets less and less of its processor, down to a tenth.
+                dueNanos = Math.min(dueNanos, LONGEST_PAUSE_NANOS / 10);
             }
-            suspensions = thread.suspensions;
+            sleep(nanos);
+        }
+    }
+
+    private void sleep(long nanos) {
+        pausing = true;
+        try {
+            thread.await(SimulatedThread.State.SLEEPING, nanos);
+        } finally {
+            pausing = false;
+            idling = false;
         }
     }
 }

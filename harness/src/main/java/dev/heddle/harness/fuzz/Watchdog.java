@@ -20,6 +20,9 @@ public final class Watchdog {
     /** The step in which the target and its actor system are created. */
     public static final long OPENING = -1;
 
+    /** The position while other work runs, whose time does not count. */
+    public static final long ELSEWHERE = -2;
+
     /** The system property that changes the limits. */
     public static final String PROPERTY = "heddle.hangAfter";
 
@@ -130,7 +133,9 @@ public final class Watchdog {
     /** Returns a report if the work has reached its limit, or null. Must be called several times a second. */
     public UncontrolledBehavior check() {
         long current = progress.position().getAsLong();
-        if (current != position || current == 0) {
+        if (current == ELSEWHERE) {
+            return null;
+        } else if (current != position || current == 0) {
             position = current;
             samples.clear();
             spentNanos = 0;

@@ -26,6 +26,7 @@ public final class TestProgress {
     public static final String FIXTURE = "(fixture)";
 
     private final LongSupplier step;
+    private final LeftoverThreads leftovers = new LeftoverThreads();
     private final Set<String> planned = new LinkedHashSet<>();
     private final Map<String, TestResult> results = new LinkedHashMap<>();
     private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
@@ -103,6 +104,7 @@ public final class TestProgress {
         deniedNow = false;
         reported.add(test);
         count++;
+        leftovers.endTest();
     }
 
     /** Returns the framework's result, unless the simulation detected a blocked call, a hang, an exit or a race. */
@@ -120,6 +122,10 @@ public final class TestProgress {
     }
 
     // ---- called by the simulation ----
+
+    public LeftoverThreads leftovers() {
+        return leftovers;
+    }
 
     /** Reports a message, a task or a timer for any receiver other than the test thread. */
     public void createdWork() {

@@ -145,6 +145,9 @@ public final class ClassRewriter implements Opcodes {
 
     private void rewrite(ClassNode type, MethodNode method, Scope scope, Detail detail, boolean callback) {
         boolean applicationOrLibrary = scope.compareTo(Scope.LIBRARY) >= 0;
+        boolean marksLoops = applicationOrLibrary && detail == Detail.FULL;
+        SideEffects effects = marksLoops ? new SideEffects(classes, type, method) : null;
+        StatelessLoops loops = marksLoops ? new StatelessLoops(method) : null;
         if (applicationOrLibrary) {
             skipHandlersAfterCrash(method);
             useLocksOfProcess(method);
@@ -161,8 +164,10 @@ public final class ClassRewriter implements Opcodes {
             method.instructions.insert(
                     Code.of(new VarInsnNode(ALOAD, 0), Code.call(handlers.get(Handlers.Fixed.CALL_MOCK))));
         }
-        if (applicationOrLibrary && detail == Detail.FULL) {
+        if (marksLoops) {
             polls.mark(method);
+            effects.mark(handlers);
+            loops.mark(handlers);
         }
         statics.divertAccesses(type, method);
         callSites.rewrite(type, method);

@@ -241,7 +241,11 @@ final class TestExecutor implements AutoCloseable {
                 Watchdog.Limit.ofStep("the test has been running without blocking", MORE_TIME).times(patience);
         Watchdog.Limit ofTest = Watchdog.Limit.ofManySteps("the test has kept a core busy", MORE_TIME).times(patience);
         return List.of(new Watchdog.Progress(own.coordinator::heartbeat, step -> ofStep, false),
-                new Watchdog.Progress(() -> own.program.progress().count() + 1, test -> ofTest, true));
+                new Watchdog.Progress(() -> position(own.program.progress()), test -> ofTest, true));
+    }
+
+    private static long position(TestProgress progress) {
+        return progress.leftovers().isRunning() ? Watchdog.ELSEWHERE : progress.count() + 1;
     }
 
     /** Ends an execution that may still be running. Its classes are discarded, as their state may be inconsistent. */

@@ -118,6 +118,13 @@ class SuiteRunTest {
         assertFalse(isInTest("Endless"));
     }
 
+    @Test
+    void leftoverThreadsDoNotFailTheNextTest() {
+        Map<String, TestVerdict> verdicts = test("LeavesBusyThreads", 2, RunControl.NONE);
+        assertOutcome(Kind.PASSED, verdicts.get("leavesThreads"));
+        assertOutcome(Kind.PASSED, verdicts.get("sleeps"));
+    }
+
     private static boolean isInTest(String className) {
         return Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
                 .anyMatch(frame -> frame.getClassName().endsWith(".awkward." + className));

@@ -101,6 +101,7 @@ final class TestSystem implements TargetSystem {
         beginTest();
         process = jvm.start(node, initial.restarted(world::seed, false));
         process.runsAlone(Map.of());
+        process.trackLeftovers(progress.leftovers());
         plugin.accept(process, program);
         process.onRefusal(behavior -> {
             progress.refused(behavior);
@@ -221,6 +222,8 @@ final class TestSystem implements TargetSystem {
         if (finished != progress.count()) {
             beginTest();
             over |= progress.results().containsKey(focus);
+        } else if (progress.leftovers().isRunning()) {
+            sinceStep = Math.min(sinceStep + 1, world.history().steps());
         } else if (world.history().steps() - sinceStep > maxSteps()) {
             String what = "the test took more than " + Quantity.of(maxSteps(), "step")
                     + (world.history().current() instanceof Pending last ? ", the last in " + last.receiver() : "");

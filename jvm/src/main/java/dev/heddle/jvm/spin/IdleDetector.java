@@ -1,0 +1,96 @@
+package dev.heddle.jvm.spin;
+
+/**
+ * The detector of idle loops in one thread. An iteration that changes neither a local variable nor the heap repeats
+ * until another thread or the clock changes what it reads, so the iterations until then can be skipped.
+ *
+ * <p>Only loops that keep no state in local variables report their iterations. Now and then, a <i>probe</i> traces the
+ * thread's side effects. The first side effect ends the probe; a probe that lasts has found an idle loop.
+ */
+public final class IdleDetector {
+    /** The length of a probe. It allows for iterations of nested loops that began before the probe. */
+    private static final int PROBE_ITERATIONS = 4;
+    /** The number of iterations between probes doubles up to this limit. */
+    private static final int MAX_PROBE_INTERVAL = 256;
+
+    private int interval = PROBE_ITERATIONS;
+    private int iterations;
+    private boolean probing;
+    private boolean polled;
+    private boolean readsClock;
+    private boolean stale;
+    private long idleNanos;
+
+    public void reset() {
+        interval = PROBE_ITERATIONS;
+        iterations = 0;
+        probing = false;
+        idleNanos = 0;
+    }
+
+    /** Records an iteration, and returns true if the loop is idle. */
+    public boolean iterate() {
+        iterations++;
+        if (!probing && iterations >= interval) {
+            probing = true;
+            resumeAfter(0);
+        }
+        // A loop that reads only plain fields need not ever see a change, so it stays a livelock.
+        return probing && polled && iterations >= PROBE_ITERATIONS;
+    }
+
+    /** Continues the probe after a pause. */
+    public void resumeAfter(long nanos) {
+        idleNanos += nanos;
+        iterations = 0;
+        polled = false;
+        readsClock = false;
+        stale = false;
+    }
+
+    /** Ends the probe, if there is one. */
+    public void recordSideEffect() {
+        if (probing) {
+            int next = idleNanos > 0 ? PROBE_ITERATIONS : Math.min(2 * interval, MAX_PROBE_INTERVAL);
+            reset();
+            interval = next;
+        }
+    }
+
+    /** Records the start of a loop. It may have a new deadline, for which the current pauses would be too long. */
+    public void recordLoopEntry() {
+        if (readsClock) {
+            recordSideEffect();
+        }
+    }
+
+    public void recordPoll() {
+        polled = true;
+    }
+
+    public void recordClockRead() {
+        readsClock = true;
+    }
+
+    /** Records that another thread may have changed what the loop has read. */
+    public void invalidate() {
+        stale = true;
+    }
+
+    public boolean isProbing() {
+        return probing;
+    }
+
+    public boolean readsClock() {
+        return readsClock;
+    }
+
+    public boolean isStale() {
+        return stale;
+    }
+
+    /** Returns the total length of the pauses since the last side effect. */
+    public long idleNanos() {
+        return idleNanos;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.heddle.jvm.spin;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The detector of long loops in one thread, which compares samples of its stack. Other long-running work, such as
+ * Spring's startup, must not pause, because its poll count depends on what the JDK has cached.
+ */
+public final class LoopSampler {
+    /** A thread is in a loop if this many samples in a row show stacks that were seen before. */
+    private static final int REPEATS_IN_LOOP = 12;
+    /** The number of samples after which any work counts as a loop, such as a recursive search with a deadline. */
+    private static final int MAX_SAMPLES = 2_000;
+    /** The number of visits for which a source location in a long loop remains a preemption point. */
+    private static final int WATCHED_VISITS = 64;
+
+    private final Set<List<String>> stacks = new HashSet<>();
+    private final Map<String, Integer> visits = new HashMap<>();
+    private int samples;
+    private int repeats;
+
+    public void reset() {
+        stacks.clear();
+        samples = 0;
+        repeats = 0;
+    }
+
+    public void forgetVisits() {
+        visits.clear();
+    }
+
+    /** Returns true if all work counts as a loop by now. */
+    public boolean isExhausted() {
+        return samples == MAX_SAMPLES;
+    }
+
+    /** Records a stack, and returns true if the thread has stopped reaching new locations. */
+    public boolean sample(List<String> stack) {
+        samples++;
+        repeats = stacks.add(stack) ? 0 : repeats + 1;
+        return isRepeating();
+    }
+
+    public boolean isRepeating() {
+        return repeats >= REPEATS_IN_LOOP;
+    }
+
+    /** Records a visit to a preemption point, and returns false if a long loop has passed it often enough. */
+    public boolean admits(String location) {
+        boolean admitted = !skips(location);
+        if (admitted && isRepeating()) {
+            visits.put(location, visits.getOrDefault(location, 0) + 1);
+        }
+        return admitted;
+    }
+
+    /** Returns true if the next visit will not be {@linkplain #admits admitted}. */
+    public boolean skips(String location) {
+        return isRepeating() && visits.getOrDefault(location, 0) >= WATCHED_VISITS;
+    }
+}

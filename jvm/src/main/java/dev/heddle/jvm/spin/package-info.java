@@ -1,0 +1,2 @@
+/** The detection of loops that only wait. */
+package dev.heddle.jvm.spin;

@@ -1,0 +1,110 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.noteTime;
+import static dev.heddle.jvm.testing.Simulation.start;
+import static dev.heddle.jvm.testing.Simulation.transcript;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Loops that only wait are skipped, and loops that make progress are not. */
+@ExtendWith(Rewritten.class)
+class BusyLoopTest {
+    private int count;
+
+    private static void spinWhile(BooleanSupplier condition) {
+        while (condition.getAsBoolean()) {
+            continue;
+        }
+    }
+
+    @Test
+    void anIdleLoopSeesAChangeAtOnceAfterALongWait() {
+        AtomicBoolean held = new AtomicBoolean();
+        for (BooleanSupplier waits : List.<BooleanSupplier>of(
+                () -> held.get(), () -> held.getAndSet(true), () -> !held.compareAndSet(false, true))) {
+            assertEquals("true", transcript(() -> {
+                long[] releasedMillis = {0};
+                held.set(true);
+                start("holder", () -> {
+                    Thread.sleep(15_000);
+                    releasedMillis[0] = System.currentTimeMillis();
+                    held.set(false);
+                });
+                spinWhile(waits);
+                note(System.currentTimeMillis() - releasedMillis[0] < 15);
+            }));
+        }
+    }
+
+    @Test
+    void aPreemptedIdleLoopNeedsFewSteps() {
+        String steps = new Simulation(() -> {
+            Thread sleeper = start("sleeper", () -> Thread.sleep(200));
+            spinWhile(() -> sleeper.isAlive());
+        }).withPreemptions().withSteps().transcripts(1).get(0);
+        assertTrue(steps.lines().count() < 100, steps);
+    }
+
+    @Test
+    void aLoopThatMakesProgressDoesNotPause() {
+        assertEquals("0", transcript(() -> {
+            long startMillis = System.currentTimeMillis();
+            AtomicInteger atomic = new AtomicInteger();
+            Queue<String> queue = new ConcurrentLinkedQueue<>(Collections.nCopies(1_000, ""));
+            count = 0;
+            spinWhile(() -> atomic.get() == 0 && count++ < 1_000);
+            spinWhile(() -> atomic.incrementAndGet() < 1_000);
+            spinWhile(() -> atomic.compareAndSet(atomic.get(), atomic.get() - 1) && atomic.get() > 0);
+            spinWhile(() -> queue.poll() != null);
+            for (int i = 0; i < 1_000; i++) {
+                do {
+                    atomic.get();
+                } while (atomic.get() != 0);
+            }
+            note(System.currentTimeMillis() - startMillis);
+        }));
+    }
+
+    @Test
+    void shortWaitsForTheClockDoNotGrow() {
+        assertEquals("done at 0s", transcript(() -> {
+            for (int i = 0; i < 1_500; i++) {
+                long end = System.nanoTime() + 1_000;
+                while (System.nanoTime() < end) {
+                    continue;
+                }
+            }
+            noteTime("done");
+        }));
+    }
+
+    @Test
+    void aLoopThatKeepsFailingLetsOthersRun() {
+        assertEquals("7", transcript(() -> {
+            StringBuffer text = new StringBuffer();
+            start("writer", () -> text.append(7));
+            count = 0;
+            while (count++ < 20_000) {
+                try {
+                    note(Integer.parseInt(text.toString()));
+                    return;
+                } catch (NumberFormatException empty) {
+                    // Try again.
+                }
+            }
+        }));
+    }
+}
