@@ -160,7 +160,9 @@ public final class Deviations {
     }
 
     private int postponement(Pending pending, String label) {
-        pending.id = new StepId(pending.receiver().name(), label, pending.receiver().count(label));
+        // Counting resumptions by location keeps the names of all other steps valid if a preemption is removed.
+        String name = pending instanceof Resumption ? pending.text() : label;
+        pending.id = new StepId(pending.receiver().name(), name, pending.receiver().count(name));
         if (chooser == null) {
             return planned.getOrDefault(pending.id, 0);
         }

@@ -64,6 +64,17 @@ class DeviationsTest {
     }
 
     @Test
+    void resumptionsAreNumberedByLocation() {
+        Bench bench = new Bench(1, NetworkKind.FIFO, Timing.SIMULATED);
+        bench.world.deviations().enable();
+        bench.boot();
+        Resumption second = new Resumption(bench.at("n1"), "B.java:2");
+        bench.world.deviations().turnNanos(new Resumption(bench.at("n1"), "A.java:1"), 0);
+        bench.world.deviations().turnNanos(second, 0);
+        assertEquals("postpone n1 resume at B.java:2 #1 by 5us", new Postpone(second.id(), 5).line());
+    }
+
+    @Test
     void aPostponementMovesOnlyTheStepThatItNames() {
         Postpone second = (Postpone) Faults.VOCABULARY.parse("postpone n1 a #2 by 5us");
         assertEquals(List.of("a 1", "a 3", "b", "a 2"), order(world -> world.apply(second), "a 1", "a 2", "a 3", "b"));
