@@ -6,9 +6,17 @@ import java.util.List;
 
 /** A schedule to be replayed leniently: events that are not possible are skipped. */
 public record Candidate(Schedule schedule, Matching matching) {
+    public Candidate {
+        // A schedule in simulated time lists no deliveries, so all matchings are equivalent.
+        matching = schedule.header().timing().simulated() ? Matching.EQUAL : matching;
+    }
 
     /** Returns a candidate with the execution's header and the given events. */
     public static Candidate of(Execution execution, List<Event> events, Matching matching) {
         return new Candidate(new Schedule(execution.schedule().header(), events), matching);
+    }
+
+    static Candidate of(Execution execution, List<Event> events) {
+        return of(execution, events, Matching.EQUAL);
     }
 }

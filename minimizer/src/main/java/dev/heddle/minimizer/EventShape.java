@@ -2,7 +2,6 @@ package dev.heddle.minimizer;
 
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Command;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.Move;
@@ -31,14 +30,9 @@ public final class EventShape {
      * and an external event. A final event, such as the start of a recovery phase, costs 1 extra, to favor explicit
      * steps.
      */
-    public static int weight(Event event) {
+    static int weight(Event event) {
         int weight = (event instanceof Event.Delivery ? 1 : 0) + (external(event) ? 1 : 0);
         return Math.max(1, weight) + (event.last() ? 1 : 0);
-    }
-
-    /** Returns true for the first start of a node. */
-    public static boolean boot(Event event) {
-        return event instanceof Boot;
     }
 
     /** Returns the message, timer or task that an event refers to, or null if there is none. */
@@ -50,7 +44,7 @@ public final class EventShape {
      * Returns the faults of the given kinds that can be inserted into an execution: single events, and pairs of a fault
      * and the event that ends it.
      */
-    public static List<List<Event>> insertions(List<String> nodes, Set<Move> moves) {
+    static List<List<Event>> insertions(List<String> nodes, Set<Move> moves) {
         List<Event> single = Faults.ALL.stream()
                 .flatMap(kind -> kind.moves().stream())
                 .filter(moves::contains)
@@ -70,12 +64,12 @@ public final class EventShape {
     }
 
     /** Returns the client of a command, or null if the event is not a command. */
-    public static String client(Event event) {
+    static String client(Event event) {
         return At.plain(event) instanceof Command e ? e.client() : null;
     }
 
     /** Returns a function that replaces names in events, including in message text. */
-    public static UnaryOperator<Event> renaming(Map<String, String> names) {
+    static UnaryOperator<Event> renaming(Map<String, String> names) {
         Pattern pattern = names(names.keySet());
         return event -> {
             Matcher matcher = pattern.matcher(event.line());
@@ -100,12 +94,5 @@ public final class EventShape {
             end++;
         }
         return text.substring(0, end);
-    }
-
-    /** Returns the timed events, delaying those from the given index onward. */
-    public static List<Event> shifted(List<Event> events, int from, long nanos) {
-        List<Event> moved = new ArrayList<>(events);
-        moved.subList(from, moved.size()).replaceAll(event -> new At(event.atNanos() + nanos, At.plain(event)));
-        return moved;
     }
 }

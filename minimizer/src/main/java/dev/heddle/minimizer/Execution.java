@@ -28,13 +28,12 @@ public record Execution(
         }
     }
 
-    /** Creates an execution whose only steps are the events of its schedule. */
-    public Execution(List<String> nodes, Schedule schedule, Violation violation, List<Step> steps) {
-        this(nodes, schedule, violation, steps, List.of(), steps.size());
-    }
-
     /** Returns the events of the schedule. */
     public List<Event> events() {
         return schedule.events();
+    }
+
+    boolean simulated() {
+        return schedule.header().timing().simulated();
     }
 }

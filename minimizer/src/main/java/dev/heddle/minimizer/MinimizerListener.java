@@ -1,14 +1,19 @@
 package dev.heddle.minimizer;
 
-/** A listener that receives progress updates about ten times a second, on the thread that called the minimizer. */
+import java.time.Duration;
+
+/** A listener that receives regular progress updates, on the thread that called the minimizer. */
 @FunctionalInterface
 public interface MinimizerListener {
+    /** The time between two updates. */
+    Duration INTERVAL = Duration.ofMillis(100);
+
     /** A listener that does nothing. */
-    MinimizerListener NONE = (activity, best, replays) -> {};
+    MinimizerListener NONE = (best, replays) -> {};
 
     /**
      * @param best the smallest execution so far, or null
      * @param replays the number of candidates replayed so far
      */
-    void progress(String activity, Execution best, long replays);
+    void progress(Execution best, long replays);
 }

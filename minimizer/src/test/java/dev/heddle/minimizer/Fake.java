@@ -65,7 +65,8 @@ public final class Fake implements Experiment {
     public static Execution execution(Schedule schedule, Violation met) {
         return new Execution(
                 IntStream.rangeClosed(1, schedule.header().nodes()).mapToObj(n -> "n" + n).toList(), schedule, met,
-                schedule.events().stream().map(e -> new Step(null, -1, List.of())).toList());
+                schedule.events().stream().map(e -> new Step(null, -1, List.of())).toList(), List.of(),
+                schedule.events().size());
     }
 
     @Override

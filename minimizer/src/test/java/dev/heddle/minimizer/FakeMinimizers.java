@@ -3,9 +3,7 @@ package dev.heddle.minimizer;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.minimizer.pass.Passes;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -24,10 +22,8 @@ final class FakeMinimizers {
         return events -> bad.apply(Fake.numbers(events)) ? WANTED : null;
     }
 
-    static Minimizer minimizer(Function<List<Event>, Violation> predicate, int jobs) {
-        return new Minimizer(
-                () -> new Fake(predicate), Passes.all(Set.of()), new MinimizerOptions(jobs, 800, NO_TIME_LIMIT),
-                MinimizerListener.NONE);
+    static Minimizer minimizer(Function<List<Event>, Violation> predicate) {
+        return new Minimizer(() -> new Fake(predicate), MinimizerOptions.DEFAULT, MinimizerListener.NONE);
     }
 
     static Schedule first(int count) {

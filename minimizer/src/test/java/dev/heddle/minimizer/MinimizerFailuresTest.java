@@ -1,6 +1,5 @@
 package dev.heddle.minimizer;
 
-import static dev.heddle.minimizer.FakeMinimizers.NO_TIME_LIMIT;
 import static dev.heddle.minimizer.FakeMinimizers.THREE_AND_SEVENTY;
 import static dev.heddle.minimizer.FakeMinimizers.WANTED;
 import static dev.heddle.minimizer.FakeMinimizers.first;
@@ -14,9 +13,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.minimizer.pass.Passes;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -26,7 +23,7 @@ class MinimizerFailuresTest {
     @Test
     void aScheduleWithoutViolationIsRefused() {
         UnreliableException e =
-                assertThrows(UnreliableException.class, () -> minimizer(events -> null, 1).run(first(3)));
+                assertThrows(UnreliableException.class, () -> minimizer(events -> null).run(first(3)));
         assertTrue(e.getMessage().contains("no violation"), e.getMessage());
     }
 
@@ -35,7 +32,7 @@ class MinimizerFailuresTest {
         AtomicInteger runs = new AtomicInteger();
         UnreliableException e = assertThrows(
                 UnreliableException.class,
-                () -> minimizer(events -> runs.getAndIncrement() % 2 == 0 ? WANTED : null, 1).run(first(3)));
+                () -> minimizer(events -> runs.getAndIncrement() % 2 == 0 ? WANTED : null).run(first(3)));
         assertTrue(e.getMessage().contains("only sometimes"), e.getMessage());
     }
 
@@ -45,7 +42,7 @@ class MinimizerFailuresTest {
         UnreliableException e = assertThrows(
                 UnreliableException.class,
                 () -> minimizer(
-                        events -> new Violation("wanted", List.of(), "run " + runs.getAndIncrement(), ""), 1)
+                        events -> new Violation("wanted", List.of(), "run " + runs.getAndIncrement(), ""))
                         .run(first(3)));
         assertTrue(e.getMessage().contains("differently"), e.getMessage());
     }
@@ -57,7 +54,7 @@ class MinimizerFailuresTest {
                 events -> events.size() == 10 || runs.getAndIncrement() == 0 ? WANTED : null;
 
         UnreliableException e =
-                assertThrows(UnreliableException.class, () -> minimizer(onceOnly, 1).run(first(10)));
+                assertThrows(UnreliableException.class, () -> minimizer(onceOnly).run(first(10)));
         assertTrue(e.getMessage().contains("violation only once"), e.getMessage());
     }
 
@@ -73,7 +70,7 @@ class MinimizerFailuresTest {
                 throw uncontrolled();
             }
             return THREE_AND_SEVENTY.apply(events);
-        }, 1).run(first(100));
+        }).run(first(100));
 
         assertEquals(List.of(3, 30, 70), Fake.numbers(result.execution().events()));
         assertTrue(result.oneMinimal(), "no replay comes to the violation without the event 30");
@@ -83,7 +80,7 @@ class MinimizerFailuresTest {
     void uncontrolledBehaviorWhileConfirmingTheScheduleIsReportedAsSuch() {
         UncontrolledException e = assertThrows(UncontrolledException.class, () -> minimizer(events -> {
             throw uncontrolled();
-        }, 1).run(first(3)));
+        }).run(first(3)));
         assertEquals("n1 ran out of memory", e.behavior().what());
     }
 
@@ -94,7 +91,7 @@ class MinimizerFailuresTest {
             runs.incrementAndGet();
             return THREE_AND_SEVENTY.apply(events);
         };
-        minimizer(counted, 1).run(first(100));
+        minimizer(counted).run(first(100));
         int last = runs.getAndSet(0);
 
         assertThrows(UncontrolledException.class, () -> minimizer(events -> {
@@ -103,7 +100,7 @@ class MinimizerFailuresTest {
                 throw uncontrolled();
             }
             return met;
-        }, 1).run(first(100)));
+        }).run(first(100)));
     }
 
     @Test
@@ -111,7 +108,7 @@ class MinimizerFailuresTest {
         IllegalStateException own = new IllegalStateException("broken experiment");
         assertSame(own, assertThrows(IllegalStateException.class, () -> minimizer(events -> {
             throw own;
-        }, 2).run(first(3))));
+        }).run(first(3))));
     }
 
     @Test
@@ -120,7 +117,7 @@ class MinimizerFailuresTest {
                 () -> {
                     throw new IllegalArgumentException("no such target");
                 },
-                Passes.all(Set.of()), new MinimizerOptions(1, 800, NO_TIME_LIMIT), MinimizerListener.NONE);
+                MinimizerOptions.DEFAULT, MinimizerListener.NONE);
         RuntimeException e = assertThrows(RuntimeException.class, () -> minimizer.run(first(3)));
         assertTrue(e.getMessage().contains("no such target"), e.getMessage());
     }

@@ -10,10 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.event.At;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.Timing;
 import dev.heddle.minimizer.Minimized.Ending;
-import dev.heddle.minimizer.pass.Passes;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,26 +41,37 @@ class MinimizerLimitsTest {
         public void close() {}
     }
 
-    private static Minimized costly(Function<List<Event>, Violation> predicate, long length, int jobs) {
-        return new Minimizer(() -> new Costly(new Fake(predicate), length), Passes.all(Set.of()),
-                new MinimizerOptions(jobs, MinimizerOptions.QUICK_REPLAYS, NO_TIME_LIMIT).lookingAfresh(),
-                MinimizerListener.NONE).run(first(100));
+    private static Minimized costly(Function<List<Event>, Violation> predicate, long length) {
+        return new Minimizer(() -> new Costly(new Fake(predicate), length),
+                new MinimizerOptions(1, Set.of(), true, NO_TIME_LIMIT), MinimizerListener.NONE).run(first(100));
     }
 
     @Test
     void veryLongExecutionsGetFewReplays() {
         Function<List<Event>, Violation> many = when(n -> n.stream().filter(i -> i % 10 == 0).count() == 10);
-        for (Minimized result : List.of(costly(many, 100_000, 1), costly(many, 5_000_000, 3))) {
+        for (Minimized result : List.of(costly(many, 100_000), costly(many, 5_000_000))) {
             assertEquals(Ending.STEPS, result.ending());
-            assertEquals(42, result.replays());
+            assertTrue(result.replays() <= 42, result.replays() + " replays");
             assertFalse(result.oneMinimal());
         }
-        assertEquals(Ending.DONE, costly(many, 20_000, 1).ending());
+        assertEquals(Ending.DONE, costly(many, 20_000).ending());
+    }
+
+    @Test
+    void stopsSoonIfNothingCanBeGained() {
+        List<Event> events =
+                IntStream.range(0, 12).<Event>mapToObj(i -> new At(i * 10_000_000_000L, Fake.command(i))).toList();
+
+        Minimized result = minimizer(left -> left.size() == 12 ? WANTED : null)
+                .run(new Schedule(Header.of("fake", 1, 7).withTiming(Timing.SIMULATED), events));
+
+        assertTrue(result.oneMinimal());
+        assertTrue(result.replays() < 200, result.replays() + " replays");
     }
 
     @Test
     void fewReplaysRemoveMostEvents() {
-        List<Event> left = costly(THREE_AND_SEVENTY, 100_000, 1).execution().events();
+        List<Event> left = costly(THREE_AND_SEVENTY, 100_000).execution().events();
         assertTrue(left.size() <= 6, left.toString());
     }
 
@@ -70,7 +84,7 @@ class MinimizerLimitsTest {
                 minimizer[0].stop();
             }
             return THREE_AND_SEVENTY.apply(events);
-        }, 1);
+        });
 
         Minimized result = minimizer[0].run(first(500));
 
@@ -83,7 +97,7 @@ class MinimizerLimitsTest {
     @Test
     void returnsTheInputWithoutATimeBudget() {
         Minimized result = new Minimizer(
-                () -> new Fake(THREE_AND_SEVENTY), Passes.all(Set.of()), new MinimizerOptions(1, 800, 1),
+                () -> new Fake(THREE_AND_SEVENTY), new MinimizerOptions(1, Set.of(), false, 1),
                 MinimizerListener.NONE)
                 .run(first(100));
 
@@ -94,7 +108,7 @@ class MinimizerLimitsTest {
 
     @Test
     @Tag("long")
-    void timeLimitShortensExplorationButNotTheFinalPasses() {
+    void resultIsOneMinimalIfTheTimeLimitEndsTheMutations() {
         List<Integer> needed = IntStream.range(0, 20).mapToObj(i -> 7 * i).toList();
         AtomicLong clock = new AtomicLong();
         Function<List<Event>, Violation> slow = events -> {
@@ -102,7 +116,7 @@ class MinimizerLimitsTest {
             return Fake.numbers(events).containsAll(needed) ? WANTED : null;
         };
         Function<Long, Minimized> within = time -> new Minimizer(
-                () -> new Fake(slow), Passes.all(Set.of()), new MinimizerOptions(1, 20_000, time),
+                () -> new Fake(slow), new MinimizerOptions(1, Set.of(), false, time),
                 MinimizerListener.NONE, clock::get)
                 .run(first(140));
         assertEquals(Ending.DONE, within.apply(NO_TIME_LIMIT).ending());
@@ -125,7 +139,7 @@ class MinimizerLimitsTest {
             };
 
             Minimized result = new Minimizer(
-                    () -> new Fake(slow), Passes.all(Set.of()), new MinimizerOptions(1, 800, limitNanos),
+                    () -> new Fake(slow), new MinimizerOptions(1, Set.of(), false, limitNanos),
                     MinimizerListener.NONE, clock::get)
                     .run(first(500));
 

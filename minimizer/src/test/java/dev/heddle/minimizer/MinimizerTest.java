@@ -16,7 +16,6 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized.Ending;
-import dev.heddle.minimizer.pass.Passes;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class MinimizerTest {
     @Test
     void keepsOnlyEventsNeededByAMonotonePredicate() {
-        Minimized result = minimizer(THREE_AND_SEVENTY, 1).run(first(200));
+        Minimized result = minimizer(THREE_AND_SEVENTY).run(first(200));
 
         assertEquals(List.of(3, 70), Fake.numbers(result.execution().events()));
         assertTrue(result.oneMinimal());
@@ -37,24 +36,24 @@ class MinimizerTest {
     }
 
     @Test
-    void theNumberOfWorkersDoesNotChangeTheResult() {
+    void theResultDependsOnlyOnTheInput() {
         Function<List<Event>, Violation> rough =
                 when(n -> n.stream().mapToInt(i -> i).sum() % 7 == 3 && n.size() % 3 != 1 && n.contains(12));
         // 0 + … + 45 = 1035, which is 6 modulo 7. Omitting 3 makes the sum 3 modulo 7.
         Schedule start = Fake.commands(IntStream.range(0, 46).filter(i -> i != 3).toArray());
 
-        Minimized one = minimizer(rough, 1).run(start);
-        Minimized three = minimizer(rough, 3).run(start);
+        Minimized one = minimizer(rough).run(start);
+        Minimized again = minimizer(rough).run(start);
 
-        assertEquals(one.execution(), three.execution());
-        assertEquals(one.replays(), three.replays());
+        assertEquals(one.execution(), again.execution());
+        assertEquals(one.replays(), again.replays());
     }
 
     @Test
     void aResultOfANonMonotonePredicateIsOneMinimal() {
         Function<List<Event>, Violation> odd = when(n -> n.size() % 2 == 1 && n.contains(5) || n.size() == 40);
 
-        Minimized result = minimizer(odd, 2).run(first(40));
+        Minimized result = minimizer(odd).run(first(40));
 
         List<Event> events = result.execution().events();
         assertTrue(result.oneMinimal());
@@ -79,7 +78,7 @@ class MinimizerTest {
             return n.contains(8) ? WANTED : null;
         };
 
-        Minimized result = minimizer(both, 1).run(first(20));
+        Minimized result = minimizer(both).run(first(20));
 
         assertEquals(List.of(3, 8), Fake.numbers(result.execution().events()));
         assertEquals(WANTED, result.execution().violation());
@@ -91,10 +90,10 @@ class MinimizerTest {
     private static final Function<List<Event>, Violation> PAIR_OR_OTHER = when(n -> n.contains(3) && n.contains(70)
             || n.contains(500));
 
-    private static Minimized afresh(BiFunction<Header, Long, List<Event>> own, boolean asked, int jobs) {
+    private static Minimized afresh(BiFunction<Header, Long, List<Event>> own, boolean asked) {
         return new Minimizer(
-                () -> new Fake(PAIR_OR_OTHER, own), Passes.all(Set.of()),
-                new MinimizerOptions(jobs, 800, asked, false, NO_TIME_LIMIT), MinimizerListener.NONE)
+                () -> new Fake(PAIR_OR_OTHER, own), new MinimizerOptions(30, Set.of(), asked, NO_TIME_LIMIT),
+                MinimizerListener.NONE)
                 .run(first(100));
     }
 
@@ -104,17 +103,17 @@ class MinimizerTest {
 
     @Test
     void anotherExecutionWithTheSameViolationCountsIfAllowed() {
-        Minimized asked = afresh(MinimizerTest::nowAndThen, true, 1);
+        Minimized asked = afresh(MinimizerTest::nowAndThen, true);
 
         assertEquals(List.of(500), Fake.numbers(asked.execution().events()));
         assertTrue(asked.oneMinimal());
         assertEquals(100, asked.start().events().size());
-        assertEquals(asked.execution(), afresh(MinimizerTest::nowAndThen, true, 3).execution());
+        assertEquals(asked.execution(), afresh(MinimizerTest::nowAndThen, true).execution());
 
         assertEquals(
-                List.of(3, 70), Fake.numbers(afresh((header, number) -> List.of(), true, 1).execution().events()));
+                List.of(3, 70), Fake.numbers(afresh((header, number) -> List.of(), true).execution().events()));
         assertEquals(
-                List.of(3, 70), Fake.numbers(afresh(MinimizerTest::nowAndThen, false, 1).execution().events()));
+                List.of(3, 70), Fake.numbers(afresh(MinimizerTest::nowAndThen, false).execution().events()));
     }
 
     /** Returns the result for a failure that needs all its events, if other executions need only the number 500. */
@@ -122,8 +121,8 @@ class MinimizerTest {
         Fake fake = new Fake(when(n -> n.size() >= events || n.contains(500)),
                 (header, number) -> fails.test(header, number) ? Fake.commands(500).events() : List.of());
         Schedule find = new Schedule(first(events).header().withNodes(nodes), first(events).events());
-        MinimizerOptions options = new MinimizerOptions(1, 16, NO_TIME_LIMIT).lookingAfresh();
-        return Fake.numbers(new Minimizer(() -> fake, Passes.all(Set.of()), options, MinimizerListener.NONE)
+        MinimizerOptions options = new MinimizerOptions(1, Set.of(), true, NO_TIME_LIMIT);
+        return Fake.numbers(new Minimizer(() -> fake, options, MinimizerListener.NONE)
                 .run(find).execution().events());
     }
 
@@ -145,7 +144,7 @@ class MinimizerTest {
                 () -> new Fake(
                         e -> Fake.numbers(e).contains(600) ? OTHER : PAIR_OR_OTHER.apply(e),
                         (header, number) -> Fake.commands(600).events()),
-                Passes.all(Set.of()), new MinimizerOptions(1, 800, NO_TIME_LIMIT).lookingAfresh(),
+                new MinimizerOptions(1, Set.of(), true, NO_TIME_LIMIT),
                 MinimizerListener.NONE)
                 .run(first(100));
 
@@ -174,8 +173,7 @@ class MinimizerTest {
     @Test
     void eventKeptToShortenTheAftermathPreventsOneMinimality() {
         Minimized result = new Minimizer(
-                () -> new Busy(new Fake(when(n -> n.contains(3)))), Passes.all(Set.of()),
-                new MinimizerOptions(1, 800, NO_TIME_LIMIT), MinimizerListener.NONE)
+                () -> new Busy(new Fake(when(n -> n.contains(3)))), MinimizerOptions.DEFAULT, MinimizerListener.NONE)
                 .run(first(10));
 
         assertEquals(List.of(3, 7), Fake.numbers(result.execution().events()));
@@ -184,11 +182,24 @@ class MinimizerTest {
     }
 
     @Test
+    void reductionsAreRepeatedAfterOneSucceeded() {
+        // The second command can be removed only after the first.
+        assertEquals(List.of(), minimizer(when(n -> !n.equals(List.of(0)))).run(first(2)).execution().events());
+    }
+
+    @Test
+    void aMutationEscapesALocalMinimum() {
+        Minimized result = minimizer(when(n -> n.size() == 9 || !n.equals(n.stream().sorted().toList()))).run(first(9));
+
+        assertEquals(2, result.execution().events().size());
+    }
+
+    @Test
     void listenerReceivesTheBestResultSoFar() {
         Execution[] last = new Execution[1];
         Minimized result = new Minimizer(
-                () -> new Fake(THREE_AND_SEVENTY), Passes.all(Set.of()), new MinimizerOptions(1, 800, NO_TIME_LIMIT),
-                (doing, best, replays) -> last[0] = best)
+                () -> new Fake(THREE_AND_SEVENTY), MinimizerOptions.DEFAULT,
+                (best, replays) -> last[0] = best)
                 .run(first(100));
 
         assertEquals(result.execution(), last[0]);

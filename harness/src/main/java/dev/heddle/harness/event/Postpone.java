@@ -49,6 +49,11 @@ public record Postpone(StepId step, int micros) implements Event.External, Actio
     }
 
     @Override
+    public List<Event> milderForms() {
+        return Form.rounder(micros).stream().<Event>map(shorter -> new Postpone(step, shorter.intValue())).toList();
+    }
+
+    @Override
     public Event toEvent() {
         return this;
     }

@@ -25,6 +25,7 @@ import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.Matching;
 import dev.heddle.minimizer.Step;
+import dev.heddle.minimizer.Tuning;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +39,6 @@ import java.util.stream.Stream;
 
 /** An experiment that replays candidates on a target. It opens one system per cluster size, and reuses it. */
 public final class EngineExperiment implements Experiment {
-    /** The cost of starting servers, in ordinary steps. */
-    private static final int SERVER_START_STEPS = 60_000;
-
     private final IntFunction<Target> targets;
     private final Set<String> invariants;
     private final RunOptions options;
@@ -111,10 +109,9 @@ public final class EngineExperiment implements Experiment {
         return recoveryPhases.result(run(header, any -> skipping));
     }
 
-    /** Returns all selective matchings if time is simulated, because messages are never substituted in that mode. */
     @Override
     public List<Matching> equivalentMatchings() {
-        return options.timing().simulated() ? Matching.SELECTIVE : replay.equivalentMatchings();
+        return replay.equivalentMatchings();
     }
 
     @Override
@@ -148,8 +145,7 @@ public final class EngineExperiment implements Experiment {
                 violated.violation(),
                 timed ? Collections.nCopies(events.size(), Step.UNRELATED) : causes.steps(world, events),
                 timed || violated.liveness() ? List.of() : causes.after(events.size()),
-                causes.size() + (world.nodes().stream().anyMatch(Node::isBlackBox)
-                        ? SERVER_START_STEPS : 0));
+                causes.size() + (world.nodes().stream().anyMatch(Node::isBlackBox) ? Tuning.SERVER_START_STEPS : 0));
     }
 
     /** Returns the coordinator for the given number of nodes, or null if the target does not support it. */

@@ -6,6 +6,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Tuning;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +20,6 @@ import java.util.Map;
  * rest.
  */
 final class RecoveryPhases {
-    private static final int MAX_EVENTS = 200_000;
-
     /** The executions, with null for one without a violation. */
     private final Map<Schedule, Execution> known = new HashMap<>();
     private int events;
@@ -47,7 +46,7 @@ final class RecoveryPhases {
     /** Returns the cached result of the execution that has just ended, or else caches and returns the given one. */
     Execution result(Execution own) {
         if (begun != null && !known.containsKey(begun)) {
-            if (events > MAX_EVENTS) {
+            if (events > Tuning.CACHED_EVENTS) {
                 forget();
             }
             events +=

@@ -24,7 +24,6 @@ import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.Minimizer;
 import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
-import dev.heddle.minimizer.pass.Passes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,10 +50,9 @@ class EngineExperimentTest {
         }
     }
 
-    private static Minimizer minimizer(int jobs, long maxReplays) {
+    private static Minimizer minimizer() {
         return new Minimizer(
-                EngineExperimentTest::experiment, Passes.all(Set.of()),
-                new MinimizerOptions(jobs, maxReplays, Long.MAX_VALUE), MinimizerListener.NONE);
+                EngineExperimentTest::experiment, MinimizerOptions.DEFAULT, MinimizerListener.NONE);
     }
 
     private static final Schedule TEN = schedule(3,
@@ -130,7 +128,7 @@ class EngineExperimentTest {
                 execution.recoveryPhaseEvents().stream().map(Event::line).toList());
         assertEquals(execution, run(Matching.EQUAL, execution.schedule()));
 
-        Execution smallest = minimizer(1, 500).run(settling).execution();
+        Execution smallest = minimizer().run(settling).execution();
         assertEquals(
                 List.of("boot n1", "command c1 -> n1 add 12", "deliver c1 -> n1 add 12 #1"),
                 smallest.events().stream().map(Event::line).toList());
@@ -203,7 +201,7 @@ class EngineExperimentTest {
 
     @Test
     void shrinksTheClusterAndRenamesItsNodes() {
-        Minimized result = minimizer(2, 2000).run(schedule(5,
+        Minimized result = minimizer().run(schedule(5,
                 "boot n1", "boot n5", "boot n2", "boot n3", "boot n4",
                 "command c2 -> n4 add 4",
                 "deliver c2 -> n4 add 4 #1",
@@ -227,7 +225,7 @@ class EngineExperimentTest {
 
     @Test
     void prefersOneClientEvenIfItRepeatsACommand() {
-        Schedule smallest = minimizer(1, 500).run(schedule(2, "boot n1", "boot n2", "command c2 -> n1 add 5",
+        Schedule smallest = minimizer().run(schedule(2, "boot n1", "boot n2", "command c2 -> n1 add 5",
                 "deliver c2 -> n1 add 5 #1", "command c1 -> n1 add 5", "deliver c1 -> n1 add 5 #1"))
                 .execution().schedule();
 
@@ -238,7 +236,7 @@ class EngineExperimentTest {
 
     @Test
     void resultReplaysStrictly() {
-        Schedule smallest = minimizer(1, 500).run(TEN).execution().schedule();
+        Schedule smallest = minimizer().run(TEN).execution().schedule();
 
         Relay target = Relay.of(smallest.header().nodes(), LIMIT);
         try (Replayer replayer = new Replayer(target, target.invariants(), smallest.header())) {
@@ -248,7 +246,7 @@ class EngineExperimentTest {
 
     @Test
     void unnecessaryEarlyExpiryBecomesAPlainFiring() {
-        Execution smallest = minimizer(1, 500).run(schedule(2, "boot n1", "boot n2", "command c1 -> n1 later 6",
+        Execution smallest = minimizer().run(schedule(2, "boot n1", "boot n2", "command c1 -> n1 later 6",
                 "command c2 -> n1 add 4", "deliver c1 -> n1 later 6 #1", "expire n1 late #1",
                 "deliver c2 -> n1 add 4 #1", "fire n1 late #1"))
                 .execution();

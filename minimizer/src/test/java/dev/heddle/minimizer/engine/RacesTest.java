@@ -12,7 +12,6 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.minimizer.Minimizer;
 import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
-import dev.heddle.minimizer.pass.Passes;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ class RacesTest {
         RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(timing);
         Minimizer minimizer = new Minimizer(
                 () -> new EngineExperiment(nodes -> new Racy(), Set.of("counted"), options),
-                Passes.all(Set.of()), new MinimizerOptions(1, 200, Long.MAX_VALUE), MinimizerListener.NONE);
+                MinimizerOptions.DEFAULT, MinimizerListener.NONE);
         Schedule schedule = new Schedule(
                 Header.of("racy", 1, 1).withTiming(timing), events.lines().map(Faults.VOCABULARY::parse).toList());
         return minimizer.run(schedule).execution().events().stream()

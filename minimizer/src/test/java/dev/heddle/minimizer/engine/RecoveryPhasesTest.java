@@ -29,7 +29,6 @@ import dev.heddle.minimizer.Minimizer;
 import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.UnreliableException;
-import dev.heddle.minimizer.pass.Passes;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -100,7 +99,7 @@ class RecoveryPhasesTest {
     }
 
     private Minimizer minimizer(IntPredicate owes) {
-        return new Minimizer(() -> experiment(owes), Passes.all(Set.of()), new MinimizerOptions(1, 500, Long.MAX_VALUE),
+        return new Minimizer(() -> experiment(owes), MinimizerOptions.DEFAULT,
                 MinimizerListener.NONE);
     }
 

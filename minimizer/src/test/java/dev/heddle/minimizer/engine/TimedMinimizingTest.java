@@ -17,15 +17,16 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Experiment;
+import dev.heddle.minimizer.LocalSearch;
 import dev.heddle.minimizer.Matching;
 import dev.heddle.minimizer.Minimizer;
 import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
-import dev.heddle.minimizer.Pass;
-import dev.heddle.minimizer.pass.Passes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,7 @@ class TimedMinimizingTest {
         RunOptions options = RunOptions.on(network).withTiming(Timing.SIMULATED);
         Minimizer minimizer = new Minimizer(
                 () -> new EngineExperiment(n -> Relay.of(n, LIMIT), Set.of(invariant), options),
-                Passes.all(Set.of()), new MinimizerOptions(1, 500, Long.MAX_VALUE), MinimizerListener.NONE);
+                MinimizerOptions.DEFAULT, MinimizerListener.NONE);
         return minimizer.run(schedule).execution().schedule();
     }
 
@@ -115,7 +116,7 @@ class TimedMinimizingTest {
                 "at 13s command c1 -> n1 add 9"), withoutRounds(15, "add 9", 8));
     }
 
-    /** Applies the first pass to four rounds, of which the second adds an amount. Leaves out the end. */
+    /** Returns the result of a few replays of four rounds, of which the second adds an amount. Leaves out the end. */
     private static List<String> withoutRounds(int amount, String lastCommand, int replays) {
         Schedule schedule = schedule(NetworkKind.FIFO, List.of("at 1s crash n2", "at 5s settle 3s",
                 "at 10s next round", "at 11s command c1 -> n1 add " + amount, "at 15s settle 3s",
@@ -123,9 +124,18 @@ class TimedMinimizingTest {
                 "at 30s next round", "at 32s command c1 -> n1 " + lastCommand, "at 40s end"));
         try (EngineExperiment experiment =
                 new EngineExperiment(n -> Relay.of(n, LIMIT), Set.of("limit"), RunOptions.of(schedule.header()))) {
+            AtomicInteger left = new AtomicInteger(replays);
+            Experiment limited = new Experiment() {
+                @Override
+                public Execution run(Candidate candidate) {
+                    return left.getAndDecrement() > 0 ? experiment.run(candidate) : null;
+                }
+
+                @Override
+                public void close() {}
+            };
             Execution start = experiment.run(new Candidate(schedule, Matching.EQUAL));
-            List<Pass> first = Passes.all(Set.of()).apply(start).shrinking().subList(0, 1);
-            List<Event> events = Minimizer.shrink(experiment, first, start, replays).events();
+            List<Event> events = LocalSearch.minimize(limited, start).events();
             return events.stream().limit(events.size() - 1).map(Event::line).toList();
         }
     }

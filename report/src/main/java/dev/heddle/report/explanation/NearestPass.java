@@ -16,7 +16,7 @@ import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.minimizer.EventShape;
+import dev.heddle.minimizer.Edits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,10 +81,9 @@ final class NearestPass {
                     // Removing a fault nearly always makes the execution pass, so it is tried even after a costly
                     // search.
                     reruns.renewBudget();
-                    return first(faults, this::without);
-                })
-                .or(() -> first(commands, this::without))
-                .or(() -> first(last(Fire.class::isInstance), this::without));
+                    return first(Stream.of(faults, commands, last(Fire.class::isInstance)).flatMap(List::stream)
+                            .toList(), this::without);
+                });
     }
 
     private static <T> Optional<Found> first(List<T> candidates, Function<T, Found> attempt) {
@@ -97,11 +96,8 @@ final class NearestPass {
                 .filter(index -> kind.test(At.plain(events.get(index)))).limit(MAX_EVENTS).boxed().toList();
     }
 
-    private List<Event> replacing(int index, Event... others) {
-        List<Event> variant = new ArrayList<>(events);
-        variant.remove(index);
-        variant.addAll(index, List.of(others));
-        return variant;
+    private List<Event> removing(int index) {
+        return Edits.without(events, i -> i == index);
     }
 
     private int stepOf(int index) {
@@ -117,7 +113,7 @@ final class NearestPass {
     }
 
     private Found without(int index) {
-        return check(replacing(index), null, At.plain(events.get(index)) instanceof Command command
+        return check(removing(index), null, At.plain(events.get(index)) instanceof Command command
                 ? command.startsSession() ? "the session of " + command.node() + " is skipped"
                         : command.client() + " does not send " + command.text()
                 : "step " + (stepOf(index) + 1) + " does not happen", stepOf(index));
@@ -125,8 +121,9 @@ final class NearestPass {
 
     private Found milder(int index) {
         Event fault = At.plain(events.get(index));
+        boolean crash = fault instanceof Crash || fault instanceof CrashPoint;
         return first(events.get(index).milderForms(), milder -> At.plain(milder).getClass() != fault.getClass() ? null
-                : check(replacing(index, milder), milder, fault instanceof Crash || fault instanceof CrashPoint
+                : check(Edits.replacing(events, index, milder), milder, crash
                         ? "the process is only killed in step " + (stepOf(index) + 1) + ", and the power stays on"
                         : "step " + (stepOf(index) + 1) + " has a less severe fault: "
                                 + failing.happening(At.plain(milder)),
@@ -146,8 +143,8 @@ final class NearestPass {
         String rest = index < events.size() - 2 ? ", as do all later steps" : "";
         return first(events.get(index) instanceof At ? SHIFT_MILLIS : List.of(), millis -> {
             long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
-            List<Event> variant = EventShape.shifted(events, index, nanos);
-            return !reruns.pass(EventShape.shifted(events, index, 2 * nanos)) ? null : check(variant,
+            List<Event> variant = Edits.shifted(events, index, nanos);
+            return !reruns.pass(Edits.shifted(events, index, 2 * nanos)) ? null : check(variant,
                     variant.get(index), subject + " " + Sentences.duration(nanos) + " later" + rest, stepOf(index));
         }).orElse(null);
     }
@@ -190,14 +187,14 @@ final class NearestPass {
 
     private Found withoutStall(int index) {
         Event stall = At.plain(events.get(index));
-        if (!reruns.pass(replacing(index))) {
+        if (!reruns.pass(removing(index))) {
             return null;
         } else if (stall instanceof Postpone late) {
-            return Objects.requireNonNullElseGet(
-                    closest(micros -> replacing(index, new At(0, new Postpone(late.step(), micros))), late.micros(), 0),
-                    () -> undelayed(late.step().owner(), reruns.describe(replacing(index))));
+            return Objects.requireNonNullElseGet(closest(
+                    micros -> Edits.replacing(events, index, new At(0, new Postpone(late.step(), micros))),
+                    late.micros(), 0), () -> undelayed(late.step().owner(), reruns.describe(removing(index))));
         }
-        Sentences passing = reruns.describe(replacing(index));
+        Sentences passing = reruns.describe(removing(index));
         if (stall instanceof SpuriousWakeup wakeup) {
             return new Found(passing,
                     Sentences.name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(), List.of());
@@ -231,8 +228,8 @@ final class NearestPass {
 
     /** Delays a test step, because a test that fails under the default schedule may then pass. */
     private Found postponed(int step) {
-        IntFunction<List<Event>> by =
-                micros -> replacing(0, new At(0, new Postpone(execution.id(step), micros)), events.get(0));
+        IntFunction<List<Event>> by = micros -> Edits.replacing(
+                events, 0, new At(0, new Postpone(execution.id(step), micros)), events.get(0));
         return execution.id(step) != null && reruns.pass(by.apply(LONG_WAIT_MICROS))
                 ? closest(by, 0, LONG_WAIT_MICROS)
                 : null;

@@ -12,6 +12,8 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.World;
+import dev.heddle.minimizer.Budget;
+import dev.heddle.minimizer.Tuning;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -25,16 +27,13 @@ final class Reruns {
     /** The number of variants that are tried even if one of them has more steps than the budget. */
     private static final int MIN_VARIANTS = 4;
 
-    /** The cost of starting an execution, in steps. */
-    private static final long START_STEPS = 1_500;
     /** A variant in simulated time runs this much longer, because its violation may merely occur later. */
     private static final long OVERTIME_NANOS = 30_000_000_000L;
 
     private final Replays replays;
     private final Header header;
     private final Violation violation;
-    private long steps;
-    private int variants;
+    private final Budget budget = new Budget();
 
     Reruns(Replays replays, Header header, Violation violation) {
         this.replays = replays;
@@ -52,8 +51,7 @@ final class Reruns {
      * @param nanos the time by which this may delay the violation
      */
     boolean pass(List<Event> events, String setting, long nanos) {
-        steps += START_STEPS;
-        variants++;
+        budget.chargeReplay(Tuning.START_STEPS);
         try {
             return !isExhausted() && replays.passes(withOvertime(events, 2 * nanos), new StepListener() {
                 @Override
@@ -64,7 +62,7 @@ final class Reruns {
                 @Override
                 public void stepped(Action action, World world) {
                     world.log().notes().take();
-                    steps++;
+                    budget.chargeSteps(1);
                 }
             });
         } catch (HookError failed) {
@@ -73,12 +71,11 @@ final class Reruns {
     }
 
     void renewBudget() {
-        steps = 0;
-        variants = 0;
+        budget.renew();
     }
 
     boolean isExhausted() {
-        return steps >= MAX_STEPS && variants > MIN_VARIANTS;
+        return budget.steps() >= MAX_STEPS && budget.replays() > MIN_VARIANTS;
     }
 
     private Schedule withOvertime(List<Event> events, long nanos) {
@@ -96,7 +93,7 @@ final class Reruns {
         if (replays.run(new Schedule(header, events), execution) instanceof Outcome.Unsupported) {
             throw new CancellationException("a variant of the schedule cannot be controlled");
         }
-        steps += execution.size();
+        budget.chargeSteps(execution.size());
         return new Sentences(execution, violation);
     }
 }

@@ -2,7 +2,6 @@ package dev.heddle.runner.minimize;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
@@ -10,7 +9,6 @@ import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
-import dev.heddle.harness.strategy.Limits;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.Minimized;
@@ -20,7 +18,6 @@ import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.UnreliableException;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.engine.FreshExecutions;
-import dev.heddle.minimizer.pass.Passes;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
@@ -42,10 +39,9 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     /**
      * The settings of a minimization.
      *
-     * @param faults the kinds of fault that may be inserted if that makes an execution shorter
      * @param fresh the source of new random executions
      */
-    public record Terms(Set<Move> faults, FreshExecutions fresh, MinimizerOptions options) {}
+    public record Terms(FreshExecutions fresh, MinimizerOptions options) {}
 
     private static final long SAVE_EVERY_NANOS = 1_000_000_000L;
 
@@ -71,10 +67,8 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     }
 
     private Minimized minimized(Schedule schedule, ProgressListener progress) {
-        boolean longExecutions = target.target().preferences().limits().deliveries() > Limits.DEFAULT_DELIVERIES;
-        Minimizer minimizer = new Minimizer(
-                () -> experiment(schedule, progress.experiments), Passes.all(terms.faults()),
-                longExecutions ? terms.options().briefly() : terms.options(), progress);
+        Minimizer minimizer =
+                new Minimizer(() -> experiment(schedule, progress.experiments), terms.options(), progress);
         context.control().onStop(minimizer::stop);
         try {
             Minimized minimized = minimizer.run(schedule);
@@ -143,7 +137,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         }
 
         @Override
-        public void progress(String stage, Execution best, long replays) {
+        public void progress(Execution best, long replays) {
             for (EngineExperiment experiment : experiments) {
                 UncontrolledBehavior uncontrolled = experiment.hangs();
                 if (uncontrolled != null) {
@@ -154,7 +148,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
                 return;
             }
             this.best = best;
-            context.listener().progress(String.format(Locale.ROOT, "minimizing (%s): %s, %s", stage,
+            context.listener().progress(String.format(Locale.ROOT, "minimizing: %s, %s",
                     best.schedule().length(), Quantity.of(replays, "replay")));
             if (WallClock.nanos() - savedNanos > SAVE_EVERY_NANOS) {
                 saveBest();

@@ -130,10 +130,9 @@ public record SearchSettings(SettingValues values) {
     public FuzzRun.Plan plan(ResolvedTarget resolved, Distribution distribution) {
         SearchOptions search = search(resolved);
         Minimization.Terms minimizing = new Minimization.Terms(
-                Faults.moves(search.settings().faults(), search.settings().weights()),
                 FreshExecutions.of(search.strategy(), search.settings(), search.run().limits()),
-                new MinimizerOptions(values.jobs(), MinimizerOptions.QUICK_REPLAYS,
-                        values.limit(Settings.MINIMIZE_TIME)).lookingAfresh());
+                new MinimizerOptions(1, Faults.moves(search.settings().faults(), search.settings().weights()), true,
+                        values.limit(Settings.MINIMIZE_TIME)));
         return new FuzzRun.Plan(search, values.get(Settings.NO_MINIMIZE) ? null : minimizing,
                 values.find(Settings.SHARD).map(Distribution::of).orElse(distribution), values.accepted());
     }

@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.MinimizerOptions;
+import dev.heddle.minimizer.Tuning;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.ResolvedTarget;
@@ -47,18 +48,16 @@ final class MinimizeCommand extends Subcommand {
 
     @Override
     public Integer call() {
-        MinimizerOptions options = new MinimizerOptions(
-                settings().jobs(), MinimizerOptions.LONG_REPLAYS, settings().limit(Settings.TIME));
         ScheduleFile source = readSchedule(file);
         Schedule schedule = source.schedule();
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
             RunFiles files = RunFiles.below(out, schedule.header(), output()::remark);
             RunContext context = environment().context(classPath, output());
-            Minimization.Terms terms =
-                    new Minimization.Terms(
-                            Faults.moves(resolved.target().faults(), resolved.target().preferences().weights()),
-                            FreshExecutions.BY_DEFAULT, options);
+            MinimizerOptions options = new MinimizerOptions(Tuning.THOROUGH_EFFORT,
+                    Faults.moves(resolved.target().faults(), resolved.target().preferences().weights()), false,
+                    settings().limit(Settings.TIME));
+            Minimization.Terms terms = new Minimization.Terms(FreshExecutions.BY_DEFAULT, options);
             Header header = schedule.header().withNodes(resolved.header().nodes());
             MinimizedFailure result = new Minimization(context, resolved, files, terms)
                     .run(new Schedule(header, schedule.events()), source.origin(), 0);

@@ -36,7 +36,6 @@ import dev.heddle.minimizer.Minimizer;
 import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.EngineExperiment;
-import dev.heddle.minimizer.pass.Passes;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
@@ -62,8 +61,8 @@ import java.util.stream.Stream;
 public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched) {
     private static final int NODES = 4;
     private static final int SEEDS = 3;
-    /** Far below the command line's default, but enough for these short finds. */
-    private static final long REPLAYS = 1500;
+    /** Far below that of {@code heddle minimize}, but enough for these short schedules. */
+    private static final int EFFORT = 3;
     private static final Catalog CATALOG = Catalog.ofDistribution();
 
     /** Returns an example with the given bugs and the options that they set. */
@@ -228,8 +227,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         Target target = target(header.nodes());
         return new Minimizer(
                 () -> new EngineExperiment(this::target, ids(target), options(found.header())),
-                Passes.all(Faults.moves(faults(target), weights(target))),
-                new MinimizerOptions(1, REPLAYS, Long.MAX_VALUE),
+                new MinimizerOptions(EFFORT, Faults.moves(faults(target), weights(target)), false, Long.MAX_VALUE),
                 MinimizerListener.NONE)
                 .run(found).execution();
     }

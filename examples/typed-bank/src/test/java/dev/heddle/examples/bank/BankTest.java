@@ -29,7 +29,6 @@ import dev.heddle.minimizer.Minimizer;
 import dev.heddle.minimizer.MinimizerListener;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.EngineExperiment;
-import dev.heddle.minimizer.pass.Passes;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.ScenarioTargets;
@@ -108,7 +107,7 @@ class BankTest {
         return new Minimizer(
                 () -> new EngineExperiment(nodes -> target(nodes, LOST_UPDATE), Set.of(Linearizability.ID),
                         RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED)),
-                Passes.all(Set.of()), new MinimizerOptions(1, 2000, Long.MAX_VALUE), MinimizerListener.NONE)
+                new MinimizerOptions(3, Set.of(), false, Long.MAX_VALUE), MinimizerListener.NONE)
                 .run(find).execution().schedule();
     }
 

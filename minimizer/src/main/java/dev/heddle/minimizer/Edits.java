@@ -1,0 +1,43 @@
+package dev.heddle.minimizer;
+
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.schedule.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** The changes to a list of events from which the minimizer and the narrator build their candidates. */
+public final class Edits {
+    private Edits() {}
+
+    /**
+     * Returns the events without those at some indices. A removed preemption takes the postponement of its resumption
+     * with it, and the later resumptions at its location are renumbered.
+     */
+    public static List<Event> without(List<Event> events, IntPredicate removed) {
+        List<Event> kept = IntStream.range(0, events.size()).filter(removed.negate()).mapToObj(events::get).toList();
+        return Waits.renumbered(events, kept);
+    }
+
+    /** Returns the events with the one at an index replaced. */
+    public static List<Event> replacing(List<Event> events, int index, Event... replacements) {
+        List<Event> changed = new ArrayList<>(events);
+        changed.remove(index);
+        changed.addAll(index, List.of(replacements));
+        return changed;
+    }
+
+    /** Returns the timed events, delaying those from the given index onward. */
+    public static List<Event> shifted(List<Event> events, int from, long nanos) {
+        List<Event> moved = new ArrayList<>(events);
+        moved.subList(from, moved.size()).replaceAll(event -> new At(event.atNanos() + nanos, At.plain(event)));
+        return moved;
+    }
+
+    static List<Event> moved(List<Event> events, int from, int to) {
+        List<Event> changed = new ArrayList<>(events);
+        changed.add(to, changed.remove(from));
+        return changed;
+    }
+}

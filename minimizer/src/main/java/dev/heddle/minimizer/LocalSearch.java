@@ -1,0 +1,188 @@
+package dev.heddle.minimizer;
+
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.schedule.Header;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The minimizer's loop, for scenarios and tests alike: an iterated local search. It reduces an execution until no
+ * candidate is smaller. Then it walks through random variants with the same violation, while that gains.
+ *
+ * <p>It runs on one thread, and counts steps instead of time, so its result depends only on its input.
+ */
+public final class LocalSearch {
+    private final Experiment experiment;
+    private final MinimizerOptions options;
+    private final BooleanSupplier cancelled;
+    private final Budget budget = new Budget();
+    /** The candidates since the last gain that did not reproduce the violation. */
+    private final Set<Candidate> rejected = new HashSet<>();
+    private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
+    private volatile Execution best;
+    private volatile long replays;
+    private long attemptsWithoutGain;
+    private int sizeAtLastGain;
+
+    LocalSearch(Experiment experiment, Execution start, MinimizerOptions options, BooleanSupplier cancelled) {
+        this.experiment = experiment;
+        this.options = options;
+        this.cancelled = cancelled;
+        best = start;
+        sizeAtLastGain = Size.total(start);
+    }
+
+    /** Minimizes an execution on the calling thread, without confirming the result. */
+    public static Execution minimize(Experiment experiment, Execution start) {
+        return new LocalSearch(experiment, start, MinimizerOptions.DEFAULT, () -> false).run();
+    }
+
+    Execution run() {
+        Header header = best.schedule().header();
+        Rng rng = new Rng(header.seed());
+        Mutations mutations = new Mutations(best.nodes(), options.faults(), rng);
+        Execution current = reduce(best, Reductions::of);
+        long restarts = 0;
+        long nextRestart = 0;
+        for (long attempt = 0; mayGain(); attempt++, attemptsWithoutGain++) {
+            Execution variant;
+            if (options.afresh() && !best.simulated() && attempt > nextRestart) {
+                long before = replays;
+                variant = restart(header, restarts++);
+                nextRestart = attempt + (replays - before) * Tuning.MUTATIONS_PER_RESTART;
+            } else {
+                variant = replay(mutations.next(current), current);
+            }
+            if (variant != null && (Size.total(variant) <= Size.total(current) || rng.chance(Tuning.GROWTH_CHANCE)
+                    && Size.total(variant) <= Size.total(best) * Tuning.MAX_GROWTH + 1)) {
+                current = variant;
+            }
+        }
+        return reduce(best, Tidying::of);
+    }
+
+    /**
+     * Runs a new random execution, and reduces it if it has the same violation. Every other one has a smaller cluster:
+     * removing a node changes the quorums, so reductions rarely achieve it.
+     */
+    private Execution restart(Header header, long number) {
+        int fewer = Math.max(Tuning.MIN_CLUSTER, best.nodes().size() - (int) (number % 2));
+        Execution other = judge(() -> experiment.runRandom(header.withNodes(Math.min(header.nodes(), fewer)), number));
+        return other == null ? null : reduce(other, Reductions::of);
+    }
+
+    /** Applies reductions until none of them finds a smaller execution. */
+    private Execution reduce(Execution start, Function<Execution, List<Reduction>> reductions) {
+        Execution current = start;
+        Execution before;
+        do {
+            before = current;
+            for (Reduction reduction : reductions.apply(current)) {
+                // Late events come first, because they have fewer consequences.
+                int index = current.events().size() - 1;
+                while (index >= 0 && !isOver()) {
+                    current = firstSmaller(reduction.candidates(current, index), current);
+                    index = Math.min(index, current.events().size()) - 1;
+                }
+            }
+        } while (current != before);
+        best = Size.ORDER.compare(current, best) < 0 ? current : best;
+        return current;
+    }
+
+    private Execution firstSmaller(Stream<Candidate> candidates, Execution current) {
+        int length = current.events().size() + current.recoveryPhaseEvents().size();
+        // Nested streams are not lazy, so the candidates are collected before any is replayed.
+        return candidates.filter(candidate -> candidate.schedule().events().size() <= length).distinct().toList()
+                .stream().map(candidate -> replay(candidate, current))
+                .filter(result -> result != null && Size.ORDER.compare(result, current) < 0)
+                .findFirst().orElse(current);
+    }
+
+    /** Returns the execution of a candidate if it reproduces the violation, otherwise null. */
+    private Execution replay(Candidate candidate, Execution current) {
+        if (candidate.schedule().equals(current.schedule())) {
+            return current;
+        } else if (rejected.contains(candidate) || isOver()) {
+            return null;
+        }
+        Execution result = judge(() -> experiment.run(candidate));
+        if (result == null) {
+            rejected.add(candidate);
+            experiment.equivalentMatchings().forEach(other -> rejected.add(new Candidate(candidate.schedule(), other)));
+        }
+        return result;
+    }
+
+    /** Runs an execution, and returns it if it reproduces the violation. Records other violations. */
+    private Execution judge(Supplier<Execution> run) {
+        replays++;
+        budget.chargeReplay(best.length() + (best.simulated() ? Tuning.START_STEPS : 0));
+        Execution result;
+        try {
+            result = run.get();
+        } catch (UncontrolledException discarded) {
+            return null;
+        }
+        if (result != null && !result.violation().sameSignature(best.violation())) {
+            otherViolations.putIfAbsent(result.violation().shape(), result);
+            return null;
+        } else if (result != null && Size.BY_COUNT.compare(result, best) < 0) {
+            best = result;
+            if (sizeAtLastGain - Size.total(best) >= Math.max(1, sizeAtLastGain / Tuning.GAIN_DIVISOR)) {
+                sizeAtLastGain = Size.total(best);
+                attemptsWithoutGain = 0;
+                budget.renew();
+                rejected.clear();
+            }
+        }
+        return result;
+    }
+
+    /** Returns true if further variants are worth trying. Their number grows with the cube of the length. */
+    private boolean mayGain() {
+        long length = best.events().size();
+        // Without deliveries to rearrange, mutations gain far less often.
+        long steps = best.simulated() ? Tuning.RETIMING_STEPS : Tuning.REDUCTION_STEPS / 2;
+        return attemptsWithoutGain < options.effort() * Tuning.MUTATIONS * length * length * length
+                && budget.steps() < options.effort() * steps && !isOver();
+    }
+
+    private boolean isOver() {
+        return isExhausted() || cancelled.getAsBoolean();
+    }
+
+    boolean isExhausted() {
+        return budget.steps() >= options.effort() * Tuning.REDUCTION_STEPS;
+    }
+
+    /** Returns true if all single removals from the result were tried, and none of them reproduces the violation. */
+    boolean isOneMinimal() {
+        return IntStream.range(0, best.events().size()).boxed().flatMap(index -> Reductions.single(best, index))
+                .allMatch(rejected::contains);
+    }
+
+    /** Returns the smallest execution so far. Any thread may call this. */
+    Execution best() {
+        return best;
+    }
+
+    /** Returns the number of replays so far. Any thread may call this. */
+    long replays() {
+        return replays;
+    }
+
+    /** Returns the first execution for each other violation. */
+    List<Execution> otherViolations() {
+        return List.copyOf(otherViolations.values());
+    }
+}

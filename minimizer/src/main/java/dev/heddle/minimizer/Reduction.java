@@ -1,0 +1,16 @@
+package dev.heddle.minimizer;
+
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** A source of candidates that may be smaller than an execution. */
+@FunctionalInterface
+interface Reduction {
+    /** Returns the candidates that change the event at an index, or a group of events that it stands for. */
+    Stream<Candidate> candidates(Execution current, int index);
+
+    /** Returns a reduction that changes a schedule as a whole. The last event stands for the schedule. */
+    static Reduction ofWhole(Function<Execution, Stream<Candidate>> candidates) {
+        return (current, index) -> index == current.events().size() - 1 ? candidates.apply(current) : Stream.empty();
+    }
+}

@@ -1,0 +1,155 @@
+package dev.heddle.minimizer;
+
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.external.Command;
+import dev.heddle.harness.external.End;
+import dev.heddle.harness.external.Settle;
+import dev.heddle.harness.fault.PartitionFault;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.ScheduleReplay;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The reductions that remove events or make them milder. One list serves all kinds of schedule, because a reduction has
+ * no candidates if the events that it changes are absent.
+ */
+final class Reductions {
+    private Reductions() {}
+
+    /** Returns the reductions for an execution, from the largest groups to single events. */
+    static List<Reduction> of(Execution execution) {
+        List<Reduction> all = new ArrayList<>(List.of(Reduction.ofWhole(Reductions::recoveryPhase),
+                Reductions::rounds, Reductions::kind, Reduction.ofWhole(Waits::longest),
+                Reduction.ofWhole(Reductions::nodes)));
+        for (int size = execution.events().size() / 2; size > 1; size /= 2) {
+            all.add(chunks(size));
+        }
+        all.addAll(List.of(Reductions::single, Reductions::earlier, Reductions::milder));
+        return all;
+    }
+
+    /** Replaces a recovery phase with its events, so that other reductions can remove them. */
+    static Stream<Candidate> recoveryPhase(Execution current) {
+        List<Event> events = new ArrayList<>(current.events());
+        int last = events.size() - 1;
+        return !events.addAll(current.recoveryPhaseEvents()) ? Stream.empty()
+                : Stream.of(Edits.replacing(events, last), Edits.replacing(events, last, new PartitionFault.HealAll()))
+                        .map(changed -> Candidate.of(current, changed));
+    }
+
+    /** Removes all rounds before the one that starts at an index, or only the previous round. */
+    static Stream<Candidate> rounds(Execution current, int index) {
+        List<Event> events = current.events();
+        if (!(At.plain(events.get(index)) instanceof Settle.NextRound)) {
+            return Stream.empty();
+        }
+        long readyNanos = events.stream().filter(event -> ScheduleReplay.needsReadiness(At.plain(event))).findFirst()
+                .orElseThrow().atNanos();
+        return Stream.of(-1, lastBefore(events, index, Settle.NextRound.class::isInstance)).distinct().flatMap(kept -> {
+            long gap = events.get(index).atNanos() - (kept < 0 ? readyNanos : events.get(kept).atNanos());
+            List<Event> left = Edits.without(events, i -> i > kept && i <= index);
+            // Whole seconds preserve the phase of most periodic timers. Only unchanged times preserve the latencies.
+            return Stream.of(Edits.shifted(left, kept + 1, gap % TimeUnit.SECONDS.toNanos(1) - gap), left);
+        }).map(left -> Candidate.of(current, left));
+    }
+
+    /** Removes all faults of a kind. They are spread over the schedule, so chunks would need many more replays. */
+    static Stream<Candidate> kind(Execution current, int index) {
+        List<Event> events = current.events();
+        Event event = At.plain(events.get(index));
+        Predicate<Event> alike = event.getClass()::isInstance;
+        boolean fault = EventShape.external(event) && !event.last() && !event.isRepair()
+                && !(event instanceof Command || event instanceof Boot || event instanceof Settle.NextRound);
+        return fault && lastBefore(events, index, alike) < 0
+                ? removing(current, i -> alike.test(At.plain(events.get(i))), List.of(Matching.FIRST_OF_KIND))
+                : Stream.empty();
+    }
+
+    /** Removes one node or two: a violation with four nodes may be possible with two, but not with three. */
+    static Stream<Candidate> nodes(Execution current) {
+        List<String> names = current.nodes();
+        List<Schedule> withoutOne = withoutEachNode(current.schedule(), names).toList();
+        // In simulated time, each further cluster size takes seconds to start.
+        Stream<Schedule> withoutTwo = current.simulated() ? Stream.empty()
+                : withoutOne.stream().flatMap(smaller -> withoutEachNode(smaller, names.subList(0, names.size() - 1)));
+        return Stream.concat(withoutOne.stream(), withoutTwo)
+                .flatMap(smaller -> Matching.SELECTIVE.stream().map(matching -> new Candidate(smaller, matching)));
+    }
+
+    /** Removes each node in turn, with its events. The last node takes over the name. */
+    private static Stream<Schedule> withoutEachNode(Schedule schedule, List<String> names) {
+        int last = names.size() - 1;
+        return IntStream.iterate(last, i -> i >= 0 && last > 0, i -> i - 1).mapToObj(names::get)
+                .map(node -> new Schedule(schedule.header().withNodes(last), schedule.events().stream()
+                        .map(event -> event.withoutNode(node)).filter(Objects::nonNull)
+                        .map(EventShape.renaming(Map.of(names.get(last), node))).toList()));
+    }
+
+    /** Removes runs of adjacent events, except for the schedule's end: delta debugging (Zeller 2002). */
+    static Reduction chunks(int size) {
+        return (current, index) -> {
+            List<Event> events = current.events();
+            int end = Math.min(index + size, events.size() - (events.get(events.size() - 1).last() ? 1 : 0));
+            return index % size != 0 || index == end ? Stream.empty()
+                    : removing(current, i -> i >= index && i < end, List.of(Matching.FIRST_OF_KIND, Matching.IN_TURN));
+        };
+    }
+
+    /** Removes an event, alone and with each event that ends it. If none can be removed, the execution is 1-minimal. */
+    static Stream<Candidate> single(Execution current, int index) {
+        return At.plain(current.events().get(index)) instanceof End ? Stream.empty()
+                : Stream.concat(Stream.of(index), ends(current.events(), index))
+                        .flatMap(end -> removing(current, i -> i == index || i == end, Matching.SELECTIVE));
+    }
+
+    /** Replaces an event with a {@linkplain Event#milderForms milder} one, which may need no repair. */
+    static Stream<Candidate> milder(Execution current, int index) {
+        List<Event> events = current.events();
+        return events.get(index).milderForms().stream().sorted(Comparator.comparing(Event::line, Size::compareText))
+                .map(milder -> Edits.replacing(events, index, milder))
+                .flatMap(changed -> Stream.concat(Stream.of(changed),
+                        ends(events, index).limit(1).map(end -> Edits.replacing(changed, end))))
+                .map(changed -> Candidate.of(current, changed));
+    }
+
+    /**
+     * Moves a fault that waits for a call to the start of the last session. It then hits one of the first calls
+     * regardless of timing, so that the events that only align the timing can be removed.
+     */
+    static Stream<Candidate> earlier(Execution current, int index) {
+        List<Event> events = current.events();
+        int session = lastBefore(events, index, event -> event instanceof Command command && command.startsSession());
+        return session < 0 || events.get(session).atNanos() == events.get(index).atNanos() ? Stream.empty()
+                : At.plain(events.get(index)).earlierForms().stream()
+                        .map(form -> Edits.replacing(events, index, new At(events.get(session).atNanos(), form)))
+                        .map(changed -> Candidate.of(current, Edits.moved(changed, index, session + 1)));
+    }
+
+    private static Stream<Candidate> removing(Execution current, IntPredicate removed, List<Matching> matchings) {
+        List<Event> left = Edits.without(current.events(), removed);
+        return Stream.of(Waits.stretched(left), left).distinct()
+                .flatMap(events -> matchings.stream().map(matching -> Candidate.of(current, events, matching)));
+    }
+
+    /** Returns the indices of the events that end the fault at an index. */
+    private static Stream<Integer> ends(List<Event> events, int index) {
+        return IntStream.range(index + 1, events.size()).filter(i -> events.get(i).ends(events.get(index))).boxed();
+    }
+
+    /** Returns the index of the last matching event before an index, or -1. */
+    private static int lastBefore(List<Event> events, int index, Predicate<Event> wanted) {
+        return IntStream.iterate(index - 1, i -> i >= 0, i -> i - 1).filter(i -> wanted.test(At.plain(events.get(i))))
+                .findFirst().orElse(-1);
+    }
+}

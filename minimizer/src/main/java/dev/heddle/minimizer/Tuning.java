@@ -1,0 +1,37 @@
+package dev.heddle.minimizer;
+
+/** All numeric constants of the minimizer. Keep the table in docs/search.md in sync. */
+public final class Tuning {
+    /** The cost of starting a system in simulated time, in steps. */
+    public static final long START_STEPS = 1_500;
+    /** The additional cost of starting servers, such as a database. */
+    public static final long SERVER_START_STEPS = 60_000;
+    /** The highest cost of one replay, so that even a very long execution gets some replays. */
+    static final long MAX_REPLAY_STEPS = 100_000;
+    /** Minimization ends after this many steps without a gain. Mutation may use half of them. */
+    static final long REDUCTION_STEPS = 2_000_000;
+    /** In simulated time, mutation ends after this many steps without a gain. */
+    static final long RETIMING_STEPS = 200_000;
+    /** Mutation also ends after this many attempts without a gain, times the cube of the number of events. */
+    static final double MUTATIONS = 0.5;
+    /** A mutation may grow the schedule to this multiple of the smallest size, plus one event. */
+    static final double MAX_GROWTH = 1.1;
+    /** The probability that a mutation which grows the schedule is kept. */
+    static final double GROWTH_CHANCE = 0.3;
+    /** The number of mutations for each replay that is spent on new executions. */
+    static final int MUTATIONS_PER_RESTART = 3;
+    /** A gain removes at least the size divided by this number, rounded down. */
+    static final int GAIN_DIVISOR = 20;
+    /** The factor by which {@code heddle minimize} multiplies the limits. */
+    public static final int THOROUGH_EFFORT = 10;
+    /** The smallest cluster for new executions. In a smaller one, any node failure breaks the quorum. */
+    static final int MIN_CLUSTER = 3;
+    /** The length to which postponements are stretched, and the longest gap that a mutation draws. */
+    static final int LONG_WAIT_MICROS = 10_000;
+    /** The number of longest postponements that are tried in pairs. Its square is the number tried alone. */
+    static final int LONGEST_WAITS = 4;
+    /** The number of events in the cache of recovery phases. It does not affect results. */
+    public static final int CACHED_EVENTS = 200_000;
+
+    private Tuning() {}
+}
