@@ -2,6 +2,8 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.scheduler.Granularity;
+import dev.heddle.harness.scheduler.Site;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.Preemptions.Sharing;
 import dev.heddle.jvm.race.Access;
@@ -50,8 +52,6 @@ final class SharedAccesses {
     private boolean counted;
     private boolean countedInside;
     private boolean hasJdkPoints;
-    /** The thread that performed the last operation if it was a conflicting access; otherwise null. */
-    private SimulatedThread lastInConflict;
 
     SharedAccesses(SimulatedJvm jvm) {
         this.jvm = jvm;
@@ -65,7 +65,6 @@ final class SharedAccesses {
         nearMisses.clear();
         notes.clear();
         reported.clear();
-        lastInConflict = null;
         unsafe.forgetOrigins();
         concurrent = false;
         update();
@@ -108,8 +107,8 @@ final class SharedAccesses {
             if (jvm.isPreempted()) {
                 lookForWitness(thread, access, location);
             }
-            reach(thread, nearMisses.record(variable, access.target(), user(thread), writes, location), access,
-                    location);
+            reach(thread, recorded(thread, new Site(location, variable, writes, Granularity.MEMORY), access.target()),
+                    access);
         }
         if (isNoted(thread)) {
             SimulatedJvm.runOutside(() -> notes.access(access, variable, writes, location));
@@ -119,8 +118,8 @@ final class SharedAccesses {
     /** Called before an operation on a variable that cannot have a data race, such as a volatile field. */
     void safeAccess(SimulatedThread thread, Object object, String variable, boolean writes, String location) {
         if (isWatched(thread, location)) {
-            Sharing sharing = nearMisses.record(variable, object, user(thread), writes, location);
-            reach(thread, sharing, null, location);
+            Granularity granularity = thread.atInnerPoint ? Granularity.LIBRARIES : Granularity.SYNCHRONIZATION;
+            reach(thread, recorded(thread, new Site(location, variable, writes, granularity), object), null);
         }
     }
 
@@ -206,7 +205,9 @@ final class SharedAccesses {
     /** Called before any other operation at which a thread can be preempted. */
     void operation(SimulatedThread thread, boolean shared, String location) {
         if (isWatched(thread, location)) {
-            reach(thread, shared ? Sharing.SHARED : Sharing.NONE, null, location);
+            Site site = new Site(location, "", false, Granularity.SYNCHRONIZATION);
+            reach(thread, new Preemptions.Reached(thread.owner(), site, null,
+                    shared ? Sharing.SHARED : Sharing.NONE), null);
         }
         noteOperation(thread, location);
     }
@@ -237,16 +238,17 @@ final class SharedAccesses {
         return jvm.port.handled() instanceof Pool.Submitted task ? task : thread.owner();
     }
 
-    private void reach(SimulatedThread thread, Sharing sharing, Access access, String location) {
-        // The operation after a conflicting access is also worth a preemption: it may be the second half of a
-        // check-then-act.
-        Sharing aim = thread == lastInConflict ? Sharing.CONFLICTING : sharing;
-        lastInConflict = sharing == Sharing.CONFLICTING ? thread : null;
-        if (preemptions.reach(thread.owner(), location, aim, () -> Frames.canBePreempted(thread))) {
+    private Preemptions.Reached recorded(SimulatedThread thread, Site site, Object target) {
+        Sharing sharing = nearMisses.record(site.variable(), target, user(thread), site.writes(), site.location());
+        return new Preemptions.Reached(thread.owner(), site, target, sharing);
+    }
+
+    private void reach(SimulatedThread thread, Preemptions.Reached operation, Access access) {
+        if (preemptions.reach(operation, () -> Frames.canBePreempted(thread))) {
             thread.nextAccess = access;
             thread.preemptedAtStep = jvm.world.history().steps();
             try {
-                thread.preempt(location);
+                thread.preempt(operation.site().location());
             } finally {
                 thread.nextAccess = null;
             }

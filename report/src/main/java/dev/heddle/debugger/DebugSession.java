@@ -23,10 +23,10 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.InSimulatedTime;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.RandomStrategy;
+import dev.heddle.harness.strategy.Round;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import java.util.ArrayList;
@@ -226,14 +226,18 @@ public final class DebugSession {
      *
      * @return the number of steps that the strategy chose
      */
-    public int explore(StrategyFactory strategy, long seed, int steps) {
-        checkEditable(position);
+    public int explore(long seed, int steps) {
         FuzzSettings settings = FreshExecutions.BY_DEFAULT.settings().apply(target);
-        Strategy chooser = strategy.create(settings, Rng.ofExecution(seed, 0));
+        Rng rng = Rng.ofExecution(seed, 0);
+        return explore(timed()
+                ? Round.endless(settings, target.preferences().reaction(), rng)
+                : new RandomStrategy(settings, rng), steps);
+    }
+
+    int explore(Strategy chooser, int steps) {
+        checkEditable(position);
         DebugStrategy replay = timed()
-                ? TimedDebugStrategy.exploring(timeline.remaining(0),
-                        new InSimulatedTime(chooser, Rng.ofExecution(seed, 1), target.preferences().reaction()),
-                        position, steps)
+                ? TimedDebugStrategy.exploring(timeline.remaining(0), chooser, position, steps)
                 : new UntimedDebugStrategy(timeline.chosen(position), chooser, steps, timeline.remaining(position));
         replace(execute(replay), 0);
         return replay.fuzzedSteps();

@@ -9,9 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.StrategyFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,10 +25,6 @@ class DebugSessionTest {
 
     private static List<String> pending(DebugSession session) {
         return session.pending().stream().map(item -> item.event().line()).toList();
-    }
-
-    private static StrategyFactory choosing(Strategy strategy) {
-        return new StrategyFactory("own", "chooses as this test wants", (settings, rng) -> strategy);
     }
 
     @Test
@@ -142,13 +136,13 @@ class DebugSessionTest {
     void explorationFromTheCurrentStepIsDeterministic() {
         session.goTo(5);
         session.forget();
-        assertEquals(40, session.explore(Strategies.all().get(0), 3, 40));
+        assertEquals(40, session.explore(3, 40));
         List<Event> first = session.timeline().chosen(45);
         session.forget();
-        session.explore(Strategies.all().get(0), 3, 40);
+        session.explore(3, 40);
         assertEquals(first, session.timeline().chosen(45));
         session.forget();
-        session.explore(Strategies.all().get(0), 4, 40);
+        session.explore(4, 40);
         assertTrue(!first.equals(session.timeline().chosen(45)));
         assertEquals(5, session.position());
     }
@@ -157,11 +151,11 @@ class DebugSessionTest {
     void interruptedOperationChangesNothing() {
         Timeline before = session.timeline();
         session.goTo(5);
-        StrategyFactory interrupting = choosing(world -> {
+        Strategy interrupting = world -> {
             session.interrupt();
             return world.timer(0);
-        });
-        assertThrows(DebuggerException.class, () -> session.explore(interrupting, 1, 1_000_000_000));
+        };
+        assertThrows(DebuggerException.class, () -> session.explore(interrupting, 1_000_000_000));
         assertEquals(before, session.timeline());
         session.perform(events("crash n1"));
         assertEquals(6, session.position());
@@ -199,7 +193,7 @@ class DebugSessionTest {
     void canStepBackAThousandTimesAndReturn() {
         session.goTo(8);
         session.forget();
-        session.explore(Strategies.all().get(0), 1, 1500);
+        session.explore(1, 1500);
         int end = session.timeline().size();
         session.goTo(end);
         List<String> atEnd = pending(session);
@@ -213,10 +207,10 @@ class DebugSessionTest {
 
     @Test
     void internalErrorIsNotReportedAsAUserError() {
-        StrategyFactory faulty = choosing(world -> {
+        Strategy faulty = world -> {
             throw new IllegalArgumentException("a fault of ours");
-        });
+        };
         session.goTo(4);
-        assertThrows(IllegalArgumentException.class, () -> session.explore(faulty, 1, 1));
+        assertThrows(IllegalArgumentException.class, () -> session.explore(faulty, 1));
     }
 }

@@ -18,7 +18,6 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.loading.TargetClassPath;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +127,7 @@ class PromisesTest {
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), options)) {
             for (int i = 0; i < executions; i++) {
                 Outcome outcome = new NumberedExecution(1, i)
-                        .run(coordinator, Strategies.all().get(0), settings, StepListener.NONE);
+                        .run(coordinator, settings, StepListener.NONE);
                 if (!(outcome instanceof Outcome.Passed)) {
                     return outcome instanceof Outcome.Violated found ? found.violation().invariant() : "" + outcome;
                 }

@@ -20,7 +20,7 @@ import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.strategy.RandomStrategy;
 import dev.heddle.harness.strategy.Strategy;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +38,7 @@ class ReuseTest {
     private static final int RUNS = 40;
 
     private static String trace(Coordinator coordinator, Target target, long seed) {
-        Strategy strategy = Strategies.all().get(0).create(
+        Strategy strategy = new RandomStrategy(
                 new FuzzSettings(target.workload(), target.clients(), 5, target.faults(),
                         target.preferences().weights()),
                 new Rng(seed));

@@ -15,11 +15,11 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.WithEnd;
+import dev.heddle.harness.strategy.Profile;
+import dev.heddle.harness.strategy.Round;
 import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.World;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -189,8 +189,8 @@ class TypedTest {
             int answers = 0;
             int probes = 0;
             for (long seed = 1; seed <= 20; seed++) {
-                Strategy random = Strategies.all().get(0).create(settings, new Rng(seed));
-                coordinator.run(seed, WithEnd.of(random, new Rng(seed), Limits.ofDeliveries(60), 1_000, 1),
+                Round.Bounds bounds = new Round.Bounds(Limits.ofDeliveries(60), Duration.ZERO, 1_000, 1);
+                coordinator.run(seed, new Round(settings, bounds, Profile.draw(seed, new Rng(~seed)), new Rng(seed)),
                         StepListener.NONE);
                 for (ClientEvent event : coordinator.world().clients()) {
                     if (event instanceof ClientEvent.Invoked invoked) {

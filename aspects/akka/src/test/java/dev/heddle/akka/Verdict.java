@@ -19,7 +19,6 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +73,7 @@ record Verdict(int exitCode, String report) {
         FuzzSettings settings = new FuzzSettings(target.workload(), 1, -1, Set.of(), Map.of());
         Search search = new Search(() -> target(scenario, options), new SearchOptions(
                 Header.of(scenario, 1, 1).withTiming(target.preferences().timing()), invariants, run(target),
-                Strategies.all().get(0), settings, 3, Long.MAX_VALUE, 1, false));
+                settings, 3, Long.MAX_VALUE, 1, false));
         try {
             var finds = search.run(() -> {}).failures();
             return finds.isEmpty() ? new Verdict(0, "") : of(finds.get(0), target);

@@ -11,7 +11,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.strategy.RandomStrategy;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +54,7 @@ class WrongUseTest {
             try (Coordinator coordinator =
                     new Coordinator(target, target.invariants(), RunOptions.on(NetworkKind.FIFO))) {
                 Outcome outcome = coordinator.run(
-                        1, Strategies.all().get(0).create(settings, new Rng(1)), StepListener.NONE);
+                        1, new RandomStrategy(settings, new Rng(1)), StepListener.NONE);
                 return outcome instanceof Outcome.Faulty faulty ? faulty.error().getMessage() : outcome.toString();
             }
         } catch (IllegalArgumentException | HookError refused) {

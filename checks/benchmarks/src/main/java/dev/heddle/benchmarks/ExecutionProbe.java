@@ -7,8 +7,7 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.harness.strategy.StrategyFactory;
+import dev.heddle.harness.strategy.RandomStrategy;
 import java.util.List;
 import java.util.Map;
 
@@ -49,12 +48,11 @@ final class ExecutionProbe implements RateProbe, AutoCloseable {
     /** Runs one execution and returns the units of work completed. */
     long one() {
         NumberedExecution execution = new NumberedExecution(SEED, next++);
-        StrategyFactory strategies = Strategies.all().get(0);
         steps = 0;
         if (coordinator.world().simulated()) {
-            execution.run(coordinator, strategies, settings, (action, world) -> steps++);
+            execution.run(coordinator, settings, (action, world) -> steps++);
         } else {
-            coordinator.run(lastSeed(), strategies.create(settings, execution.rng()), (action, world) -> steps++);
+            coordinator.run(lastSeed(), new RandomStrategy(settings, execution.rng()), (action, world) -> steps++);
         }
         return switch (unit) {
             case EXECUTIONS -> 1;

@@ -7,7 +7,6 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.Strategies;
 import java.util.stream.Collectors;
 
 /** A probe that counts the deliveries in a whole search of the Raft target. */
@@ -26,7 +25,6 @@ final class SearchProbe implements RateProbe {
                 Header.of("raft", target.nodes().size(), ++seed),
                 target.invariants().stream().map(Invariant::id).collect(Collectors.toSet()),
                 RunOptions.on(NetworkKind.FIFO),
-                Strategies.all().get(0),
                 ExecutionProbe.settings(target),
                 Long.MAX_VALUE,
                 nanos,

@@ -12,7 +12,6 @@ import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.ScenarioSource;
-import dev.heddle.runner.settings.Choices;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -110,7 +109,7 @@ final class HeddleRunner implements AutoCloseable {
         FuzzSettings settings = new FuzzSettings(target.workload(), target.clients(), target.preferences().commands(),
                 target.faults(), target.preferences().weights());
         RunOptions run = RunOptions.of(header).withLimits(target.preferences().limits());
-        return new SearchOptions(header, invariants, run, Choices.strategy("", header.timing()), settings,
+        return new SearchOptions(header, invariants, run, settings,
                 Long.MAX_VALUE, Long.MAX_VALUE, 1, true);
     }
 

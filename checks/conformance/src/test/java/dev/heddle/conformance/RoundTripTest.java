@@ -11,7 +11,6 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.settings.Choices;
@@ -78,7 +77,7 @@ class RoundTripTest {
                     target.preferences().commands(), Faults.all(header.network()), Map.of());
             try (RoundTrip trip = new RoundTrip(target, target.invariants(), options, resolved.header())) {
                 for (int i = 0; i < executions; i++) {
-                    assertEquals(Optional.empty(), trip.difference(i, Strategies.all().get(0), settings),
+                    assertEquals(Optional.empty(), trip.difference(i, settings),
                             header.target() + ", execution " + i);
                 }
             }

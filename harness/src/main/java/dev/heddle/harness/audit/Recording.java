@@ -11,7 +11,6 @@ import dev.heddle.harness.run.TraceWriter;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.StrategyFactory;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -43,12 +42,12 @@ public final class Recording {
     }
 
     /** Records the first executions of a search with this seed; violations do not end it. */
-    public void search(StrategyFactory factory, FuzzSettings settings, long seed, long executions) {
+    public void search(FuzzSettings settings, long seed, long executions) {
         try (Coordinator coordinator = new Coordinator(target, invariants, options)) {
             for (long i = 0; i < executions; i++) {
                 NumberedExecution execution = new NumberedExecution(seed, i);
                 StepListener listener = begin(i);
-                end(execution.run(coordinator, factory, settings, listener));
+                end(execution.run(coordinator, settings, listener));
             }
         }
     }

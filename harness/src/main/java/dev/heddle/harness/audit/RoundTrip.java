@@ -18,7 +18,6 @@ import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,10 +37,10 @@ public final class RoundTrip implements AutoCloseable {
     }
 
     /** Runs an execution and its replay. Returns their first difference in one line, or empty if there is none. */
-    public Optional<String> difference(long number, StrategyFactory strategy, FuzzSettings settings) {
+    public Optional<String> difference(long number, FuzzSettings settings) {
         List<String> steps = new ArrayList<>();
         Outcome outcome =
-                new NumberedExecution(header.seed(), number).run(search, strategy, settings, recording(steps));
+                new NumberedExecution(header.seed(), number).run(search, settings, recording(steps));
         String text = ScheduleFormat.write(
                 new Schedule(header.withSeed(search.world().seed()), search.events()), List.of());
         List<String> replayed = new ArrayList<>();

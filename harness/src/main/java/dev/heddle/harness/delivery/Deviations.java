@@ -6,14 +6,12 @@ import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.world.Preemptions;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /**
  * The default schedule in simulated time, and the deviations from it in the current execution.
@@ -33,15 +31,19 @@ public final class Deviations {
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long STEP_MICROS = 1;
     private static final long RESUME_MICROS = 20;
+    /** The longest time for which a ready step waits in the default schedule. */
+    public static final long USUAL_WAIT_NANOS = RESUME_MICROS * NANOS_PER_MICRO;
+
     /** A timer fires late by 1% of its delay, up to a millisecond. */
     private static final long SLACK_DIVISOR = 100;
     private static final long MAX_SLACK_MICROS = 1_000;
 
     private final Map<StepId, Integer> planned = new HashMap<>();
-    private final List<Event> chosen = new ArrayList<>();
+
+    /** The search's deviations. A postponement is keyed by its step, because it can grow; the others by position. */
+    private final Map<Object, Event> chosen = new LinkedHashMap<>();
     private boolean enabled;
     private Chooser chooser;
-    private boolean watched;
     private final Set<SpuriousWakeup> plannedWakeups = new HashSet<>();
     private boolean choosesWakeups;
 
@@ -49,13 +51,6 @@ public final class Deviations {
     public interface Chooser {
         /** Returns the additional wait, in microseconds, of a step that has become ready or a timer that is armed. */
         int postponement(Pending pending);
-
-        /**
-         * Returns true to preempt the running code before an operation.
-         *
-         * @param shared true if other threads are known to touch the same memory
-         */
-        boolean preempts(String location, boolean shared);
 
         /**
          * May impair a packet. Returns the event that has the same effect when applied at the start of a replay, or
@@ -66,7 +61,7 @@ public final class Deviations {
         }
 
         /** Returns true to end a wait spuriously. Called only if {@linkplain #allowSpuriousWakeups allowed}. */
-        default boolean wakesSpuriously(String location) {
+        default boolean wakesSpuriously() {
             return false;
         }
     }
@@ -86,7 +81,6 @@ public final class Deviations {
         planned.clear();
         chosen.clear();
         chooser = null;
-        watched = false;
         plannedWakeups.clear();
         choosesWakeups = false;
     }
@@ -96,21 +90,16 @@ public final class Deviations {
         chooser = decisions;
     }
 
-    /** Makes the code in this execution report its operations, which reveals the variables that threads share. */
-    public void watch() {
-        watched = true;
-    }
-
     /** Returns the deviations that the search has chosen. Replaying them at time 0 reproduces the execution. */
     public List<Event> chosen() {
-        return List.copyOf(chosen);
+        return List.copyOf(chosen.values());
     }
 
     /** Lets a search {@linkplain Chooser#impair impair} the packet that arrives next. */
     public void beforeArrival(Packet packet) {
         Event fault = chooser == null ? null : chooser.impair(packet);
         if (fault != null) {
-            chosen.add(fault);
+            add(fault);
         }
     }
 
@@ -135,7 +124,11 @@ public final class Deviations {
     /** Called before the application waits. Returns true if the wait has to return at once. */
     public boolean wakesSpuriously(Endpoint owner, String location) {
         SpuriousWakeup event = new SpuriousWakeup(owner.name(), location, owner.count("wait at " + location));
-        return chooser == null ? plannedWakeups.remove(event) : chooser.wakesSpuriously(location) && chosen.add(event);
+        if (chooser != null && chooser.wakesSpuriously()) {
+            add(event);
+            return true;
+        }
+        return plannedWakeups.remove(event);
     }
 
     /** Returns the time at which a ready message, timer or task gets to run. */
@@ -146,49 +139,48 @@ public final class Deviations {
         pending.wasReady = true;
         String label = pending instanceof Timer ? "timer-message" : pending.label();
         long usual = label.equals(RESUME) ? RESUME_MICROS : STEP_MICROS;
-        return nowNanos + (usual + postponement(pending, label)) * NANOS_PER_MICRO;
+        return postponed(pending, label, nowNanos + usual * NANOS_PER_MICRO);
     }
 
     /**
-     * Returns how late a timer that is being armed will fire. Even in the default schedule, a long timer is a
+     * Returns when a timer that is being armed will fire. Even in the default schedule, a long timer is a
      * little late, as on a real machine. Otherwise a millisecond clock would measure exactly the delay.
      */
-    long latenessNanos(Timer timer, long nowNanos) {
+    long firingNanos(Timer timer, long nowNanos) {
         long delayMicros = (timer.dueNanos - nowNanos) / NANOS_PER_MICRO;
         long slackMicros = Math.min(delayMicros / SLACK_DIVISOR, MAX_SLACK_MICROS);
-        return (slackMicros + postponement(timer, timer.label())) * NANOS_PER_MICRO;
+        return postponed(timer, timer.label(), timer.dueNanos + slackMicros * NANOS_PER_MICRO);
     }
 
-    private int postponement(Pending pending, String label) {
+    /** Names a step, and returns the time at which it is due. */
+    private long postponed(Pending pending, String label, long usualNanos) {
         // Counting resumptions by location keeps the names of all other steps valid if a preemption is removed.
         String name = pending instanceof Resumption ? pending.text() : label;
         pending.id = new StepId(pending.receiver().name(), name, pending.receiver().count(name));
-        if (chooser == null) {
-            return planned.getOrDefault(pending.id, 0);
-        }
-        // A container's many steps would use up the available delays. Delaying the client has the same effect.
-        int micros = pending.receiver().isOnServer() ? 0 : chooser.postponement(pending);
-        if (micros > 0) {
-            chosen.add(new Postpone(pending.id, micros));
-        }
-        return micros;
+        pending.usualNanos = usualNanos;
+        int micros = chooser == null ? planned.getOrDefault(pending.id, 0) : chooser.postponement(pending);
+        return micros == 0 ? usualNanos : postponeBy(pending, micros);
     }
 
-    /** Returns true if running code has to report its operations. */
-    public boolean needOperations() {
-        return chooser != null || watched;
+    /** Extends a step's postponement beyond the given time. Returns the time at which the step is then due. */
+    long postponePast(Pending pending, long nanos) {
+        return postponeBy(pending, (int) ((nanos - pending.usualNanos) / NANOS_PER_MICRO) + 1);
     }
 
-    /** Called before an operation; see {@link Preemptions#reach}. Returns true if a search preempts the code there. */
-    public boolean preempts(Endpoint owner, String location, boolean shared, BooleanSupplier canStop) {
-        if (chooser == null) {
-            return false;
+    private long postponeBy(Pending pending, int micros) {
+        if (chooser != null) {
+            chosen.put(pending.id, new Postpone(pending.id, micros));
         }
-        int occurrence = owner.count(location);
-        boolean preempts = chooser.preempts(location, shared) && canStop.getAsBoolean();
-        if (preempts) {
-            chosen.add(new Preempt(owner.name(), location, occurrence));
-        }
-        return preempts;
+        return pending.usualNanos + micros * NANOS_PER_MICRO;
+    }
+
+    /** Records a deviation other than a postponement that the search has chosen. */
+    public void add(Event deviation) {
+        chosen.put(chosen.size(), deviation);
+    }
+
+    /** Returns the number of deviations that the search has chosen. */
+    public int count() {
+        return chosen.size();
     }
 }

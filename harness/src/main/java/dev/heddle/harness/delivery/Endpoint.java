@@ -51,7 +51,7 @@ public final class Endpoint {
     }
 
     /** Counts an occurrence of a label or a source location, and returns its 1-based number. */
-    int count(String key) {
+    public int count(String key) {
         counts = counts == null ? new HashMap<>() : counts;
         int[] count = counts.get(key);
         if (count == null) {

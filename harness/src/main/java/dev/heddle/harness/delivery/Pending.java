@@ -3,6 +3,8 @@ package dev.heddle.harness.delivery;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.scheduler.ChoicePoint;
+import dev.heddle.harness.scheduler.Site;
 import dev.heddle.harness.secret.Secrets;
 import dev.heddle.harness.world.Port;
 
@@ -41,6 +43,11 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
 
     /** True once this event has been given a turn in the default schedule. */
     boolean wasReady;
+
+    /** The time at which this event would be due without its postponement. Used only in the default schedule. */
+    long usualNanos;
+
+    private ChoicePoint choicePoint;
 
     Pending(Endpoint receiver) {
         this.receiver = receiver;
@@ -152,6 +159,27 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
      */
     public final StepId id() {
         return id;
+    }
+
+    /** Returns this event as a scheduler sees it. */
+    public final ChoicePoint choicePoint() {
+        if (choicePoint == null) {
+            choicePoint = new ChoicePoint(sequence(), Site.STEP, receiver);
+        }
+        return choicePoint;
+    }
+
+    /** Makes this event stand for the operation before which its thread was preempted. */
+    public final void resumes(ChoicePoint operation) {
+        choicePoint = operation;
+    }
+
+    /** Returns the name of the channel or actor that orders this event. An actor's futures run independently of it. */
+    public final String sequence() {
+        if (this instanceof Message message && message.channel() != null) {
+            return message.from().name() + " " + receiver.name();
+        }
+        return this instanceof Task && label().equals(Task.FUTURE) ? receiver.name() + " future" : receiver.name();
     }
 
     /** Returns true if this message, timer or task is part of the execution's history. */

@@ -3,6 +3,8 @@ package dev.heddle.harness.delivery;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.schedule.Event;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -111,6 +113,35 @@ public final class SimulatedTime extends TimeModel {
         return (from + unit - 1) / unit * unit;
     }
 
+    /**
+     * Returns the steps that could run next if the earlier ones were postponed, in the order in which they are due.
+     * Excludes the steps for which another step would have to wait longer than {@link #STALL_NANOS}.
+     *
+     * @param nanos the latest due time to consider
+     */
+    public List<Pending> enabledBy(long nanos) {
+        List<Pending> steps = new ArrayList<>();
+        isAnyDue(nanos, step -> !steps.add(step));
+        steps.sort(Comparator.<Pending>comparingLong(step -> step.dueNanos).thenComparingLong(Pending::serial));
+        long deadlineNanos = Long.MAX_VALUE;
+        int count = 0;
+        while (count < steps.size() && Math.max(context.nowNanos(), steps.get(count).dueNanos) < deadlineNanos) {
+            deadlineNanos = Math.min(deadlineNanos, steps.get(count++).usualNanos + STALL_NANOS);
+        }
+        return steps.subList(0, count);
+    }
+
+    /** Postpones a step until just after another, and records that as a {@linkplain Deviations deviation}. */
+    public void postpone(Pending step, Pending overtaking) {
+        long dueNanos = context.deviations().postponePast(step, Math.max(context.nowNanos(), overtaking.dueNanos));
+        if (step instanceof Timer timer && timer.armed()) {
+            timers.reschedule(timer, dueNanos);
+        }
+        step.dueNanos = dueNanos;
+        firstTimer = null;
+        known = false;
+    }
+
     /** Adds a delay to the next message from one node to another. */
     public void delayNext(Node from, Node to, long nanos) {
         from.wasSlow |= from != to;
@@ -193,6 +224,8 @@ public final class SimulatedTime extends TimeModel {
     boolean send(Message message) {
         if (context.deviations().areEnabled()) {
             message.dueNanos = context.deviations().turnNanos(message, context.nowNanos());
+            // The wait in the receiver's mailbox is a separate step.
+            message.wasReady = false;
             return true;
         }
         return latencies.transmit(message) || network.keepsOrder();
@@ -211,6 +244,8 @@ public final class SimulatedTime extends TimeModel {
     boolean runsOnArrival(Pending pending) {
         if (pending.receiver().heldUntilNanos > context.nowNanos()) {
             return false;
+        } else if (context.deviations().areEnabled()) {
+            return pending.dueNanos == pending.usualNanos && !isAnyUsuallyDue(pending.dueNanos, pending);
         }
         return !isAnyDue(pending.dueNanos, other -> other != pending
                 && other.receiver().node() == pending.receiver().node());
@@ -219,7 +254,13 @@ public final class SimulatedTime extends TimeModel {
     /** Returns true if something is due within the longest ordinary stall. */
     @Override
     public boolean hasWorkSoon() {
-        return isAnyDue(context.nowNanos() + STALL_NANOS, other -> true);
+        long nanos = context.nowNanos() + STALL_NANOS;
+        return context.deviations().areEnabled() ? isAnyUsuallyDue(nanos, null) : isAnyDue(nanos, other -> true);
+    }
+
+    /** Ignores postponements, because a search extends them as it goes, while its replay knows them in advance. */
+    private boolean isAnyUsuallyDue(long nanos, Pending except) {
+        return isAnyDue(nanos + 2 * STALL_NANOS, other -> other != except && other.usualNanos <= nanos);
     }
 
     private boolean isAnyDue(long nanos, Predicate<Pending> counts) {
@@ -244,7 +285,7 @@ public final class SimulatedTime extends TimeModel {
     void arm(Timer timer) {
         timer.dueNanos = Math.max(timer.deadlineNanos(), context.nowNanos() + NANOS_PER_MICRO);
         if (context.deviations().areEnabled()) {
-            timer.dueNanos += context.deviations().latenessNanos(timer, context.nowNanos());
+            timer.dueNanos = context.deviations().firingNanos(timer, context.nowNanos());
         } else if (!timer.isExact()) {
             timer.dueNanos += latencies.latenessNanos(timer);
         }

@@ -29,8 +29,14 @@ public final class Timers {
         armed.add(timer);
     }
 
-    /** Records that an armed timer has been assigned its due time, which must not change while it is armed. */
+    /** Records that an armed timer has been assigned its due time. Only {@link #reschedule} may change it. */
     void schedule(Timer timer) {
+        byDueTime.add(timer);
+    }
+
+    void reschedule(Timer timer, long dueNanos) {
+        byDueTime.remove(timer);
+        timer.dueNanos = dueNanos;
         byDueTime.add(timer);
     }
 

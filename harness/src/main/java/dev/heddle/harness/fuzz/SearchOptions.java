@@ -1,10 +1,13 @@
 package dev.heddle.harness.fuzz;
 
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.external.Settle;
+import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.StrategyFactory;
+import dev.heddle.harness.strategy.Profile;
 import java.util.Set;
 
 /**
@@ -21,7 +24,6 @@ public record SearchOptions(
         Header header,
         Set<String> invariants,
         RunOptions run,
-        StrategyFactory strategy,
         FuzzSettings settings,
         long executions,
         long timeNanos,
@@ -29,6 +31,14 @@ public record SearchOptions(
         boolean keepGoing) {
     public SearchOptions {
         invariants = Set.copyOf(invariants);
+    }
+
+    /** Returns the {@link Profile} of the round in which an execution failed, in one line. */
+    public String profileOf(FailingExecution failing) {
+        long round = failing.schedule().events().stream().filter(event -> At.plain(event) instanceof Settle.NextRound)
+                .count();
+        Profile profile = new NumberedExecution(header.seed(), failing.execution()).profile((int) round);
+        return header.timing().simulated() ? profile.forScenario() : profile.forAsynchronousScenario();
     }
 
     /**

@@ -57,7 +57,7 @@ final class Worker {
 
     private Outcome run(NumberedExecution execution) {
         try {
-            return execution.run(coordinator, options.strategy(), settings, StepListener.NONE);
+            return execution.run(coordinator, settings, StepListener.NONE);
         } catch (HookError error) {
             return new Outcome.Faulty(error);
         }

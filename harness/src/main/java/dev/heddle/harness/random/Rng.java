@@ -1,5 +1,8 @@
 package dev.heddle.harness.random;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * The random number generator of a strategy: SplitMix64, which produces the same numbers on every JDK and operating
  * system.
@@ -16,6 +19,11 @@ public final class Rng {
     /** Returns the generator for execution {@code index} of a search with {@code seed}. */
     public static Rng ofExecution(long seed, long index) {
         return new Rng(Mix64.mix(seed, index));
+    }
+
+    /** Returns a new generator, so that the draws of one component do not affect those of another. */
+    public Rng fork() {
+        return new Rng(nextLong());
     }
 
     /** Returns 64 uniformly random bits. */
@@ -43,6 +51,20 @@ public final class Rng {
     /** Returns a uniformly distributed number in {@code [0, 1)} with 53 random bits. */
     public double nextDouble() {
         return (nextLong() >>> 11) * 0x1.0p-53;
+    }
+
+    /** Returns a random element of a non-empty list. */
+    public <T> T pick(List<T> choices) {
+        return choices.get(nextInt(choices.size()));
+    }
+
+    /** Returns a random subset whose size is uniform, and at least 1 unless the list is empty. */
+    public <T> List<T> subset(List<T> choices) {
+        List<T> subset = new ArrayList<>(choices);
+        for (int absent = subset.isEmpty() ? 0 : nextInt(subset.size()); absent > 0; absent--) {
+            subset.remove(nextInt(subset.size()));
+        }
+        return subset;
     }
 
     /** Returns true with the given probability. */

@@ -1,96 +1,86 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.delivery.Packet;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.NetworkFault;
 import dev.heddle.harness.host.Impairment;
-import dev.heddle.harness.random.LogUniform;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.world.World;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * A strategy that adds {@linkplain Impairment impairments} just before packets arrive, and at random times to open
+ * The source of {@linkplain Impairment impairments}: just before packets arrive, and at random times on open
  * connections.
+ *
+ * <p>Packets are grouped by their link and their text, so that polls are hit no more often than the packets that a
+ * command causes.
  */
-public final class AtPackets implements Strategy {
-    /**
-     * The fraction of rounds with ordinary impairments, and the fraction of rounds with faults that also get the other
-     * impairments.
-     */
-    private static final double ORDINARY_SHARE = 0.4;
-    private static final double FAULTS_SHARE = 0.7;
-    /** The time between two faults on open connections. */
-    private static final LogUniform GAP_NANOS = new LogUniform(2e9, 9e10);
-
-    private final Strategy rest;
-    private final WithEnd end;
-    private final ImpairmentDraws draws;
+final class AtPackets implements PerturbationSource {
+    private final List<Impairment> impairments;
     private final Rng rng;
-    /** The time of the next fault on open connections, measured from when the system became ready. */
-    private long immediateNanos;
+    private final Map<List<String>, Integer> packetsByKind = new HashMap<>();
+    private double rate;
+    private Packet previous;
+    private boolean planned;
 
-    private AtPackets(Strategy rest, WithEnd end, List<Impairment> impairments, Rng rng) {
-        this.rest = rest;
-        this.end = end;
+    /** Creates a source that uses a random subset of the given impairments. */
+    AtPackets(List<Impairment> allowed, double rate, Rng rng) {
+        this.rate = rate;
         this.rng = rng;
-        draws = new ImpairmentDraws(impairments, rng);
-        immediateNanos = (long) GAP_NANOS.next(rng);
-    }
-
-    /**
-     * Returns the strategy for a round in a process scenario. It often adds ordinary impairments, which do not count as
-     * faults.
-     *
-     * @param end the part of that strategy that ends its interventions
-     */
-    public static Strategy ordinary(Strategy strategy, WithEnd end, FuzzSettings settings, Rng rng) {
-        return sometimes(ORDINARY_SHARE, strategy, end, allowed(NetworkFault.ORDINARY, settings), rng);
-    }
-
-    /** Like {@link #ordinary}, for the impairments of the enabled faults. */
-    public static Strategy faults(Strategy strategy, WithEnd end, FuzzSettings settings, Rng rng) {
-        List<Impairment> tolerated = Faults.ALL.stream().filter(settings.faults()::contains)
-                .flatMap(kind -> kind.impairments().stream()).toList();
-        return sometimes(FAULTS_SHARE, strategy, end, allowed(tolerated, settings), rng);
-    }
-
-    private static List<Impairment> allowed(List<Impairment> impairments, FuzzSettings settings) {
-        return impairments.stream().filter(impairment -> settings.allows(impairment.id())).toList();
-    }
-
-    private static Strategy sometimes(double share, Strategy rest, WithEnd end, List<Impairment> some, Rng rng) {
-        return !some.isEmpty() && rng.chance(share) ? new AtPackets(rest, end, some, rng) : rest;
+        impairments = rng.subset(allowed);
     }
 
     @Override
-    public Action choose(World world) {
-        Action other = rest.choose(world);
-        long dueNanos = world.time().nextNanos();
-        // Override the other strategy only if it chose the next due event, which it will choose again. A command or a
-        // fault would be lost.
-        if (!(other instanceof Pending) || dueNanos == world.nowNanos() || end.isOver(world)
-                || !world.readiness().reached()) {
-            return other;
+    public void plan(World world, Agenda agenda) {
+        if (!planned && world.time().next() != null) {
+            planned = true;
+            agenda.add(Agenda.later(world.nowNanos(), Profile.PERIOD_NANOS.next(rng)), () -> {
+                planned = false;
+                return inTurn(onOpenConnections(world), world);
+            });
         }
-        long plannedNanos = world.nowNanos() - world.readiness().elapsedNanos() + immediateNanos;
-        boolean immediate = plannedNanos < dueNanos && immediateNanos < end.nanos();
-        NetworkFault fault = immediate ? draws.ofOpenConnections(world)
-                : other instanceof Packet packet ? draws.at(packet, world) : null;
-        immediateNanos += immediate ? (long) GAP_NANOS.next(rng) : 0;
-        if (fault == null || !isInTurn(fault, world)) {
-            return other;
+        if (world.time().next() instanceof Packet packet && agenda.hasRoom()) {
+            inTurn(at(packet, world), world).forEach(agenda::addBeforeNextStep);
         }
-        world.history().choseFault(fault.impairment().id());
-        return world.time().between(Math.max(world.nowNanos(), immediate ? plannedNanos : 0), dueNanos, fault);
     }
 
-    /** Accepts a fault on a connection between servers with a probability equal to the server fault fraction. */
-    private boolean isInTurn(NetworkFault fault, World world) {
+    /** Returns a fault for the packet that arrives next, or null. Each packet gets one chance. */
+    NetworkFault at(Packet packet, World world) {
+        if (packet == previous) {
+            return null;
+        }
+        previous = packet;
+        List<Impairment> fitting = impairments.stream().filter(packet::isSubjectTo).toList();
+        int seen = packetsByKind.merge(
+                List.of(packet.source().name(), packet.destination().name(), packet.text()), 1, Integer::sum);
+        if (fitting.isEmpty() || !rng.chance(rate * Math.min(1, (1.0 + world.clients().size()) / seen))) {
+            return null;
+        }
+        rate *= Profile.DECAY;
+        return NetworkFault.at(packet, rng.pick(fitting), rng);
+    }
+
+    /** Returns an {@linkplain Impairment#isImmediate immediate} fault on some open connections, or null. */
+    private NetworkFault onOpenConnections(World world) {
+        List<NetworkFault> possible = impairments.stream().filter(Impairment::isImmediate)
+                .flatMap(impairment -> world.network().impairments().flows(impairment).stream()
+                        .map(flow -> new NetworkFault(impairment, flow.client().name(), flow.server().name(), 0, 1)))
+                .distinct().toList();
+        return possible.isEmpty() ? null : rng.pick(possible);
+    }
+
+    /** Returns the fault, if any. Keeps a fault on servers with a probability equal to the server fault fraction. */
+    private List<NetworkFault> inTurn(NetworkFault fault, World world) {
+        if (fault == null) {
+            return List.of();
+        }
         double share = world.options().serverFaults().share();
         boolean betweenServers = fault.nodes().stream().allMatch(name -> world.node(name).isBlackBox());
-        return betweenServers || fault.hitsServers(world) ? rng.chance(share) : share < 1;
+        if (betweenServers || fault.hitsServers(world) ? !rng.chance(share) : share == 1) {
+            return List.of();
+        }
+        world.history().choseFault(fault.impairment().id());
+        return List.of(fault);
     }
 }

@@ -22,9 +22,6 @@ import java.util.Map;
  * number of their steps, or while the application is down.
  */
 final class FaultTurns {
-    private static final int DRAWS_PER_ACTION = 8;
-    private static final int MAX_DRAWS = 200;
-
     private final Rng rng;
     /** True for the moves whose next fault hits the servers. */
     private final Map<Move, Boolean> serversNext = new HashMap<>();
@@ -37,11 +34,12 @@ final class FaultTurns {
      * Returns an action for a fault move, followed by any simultaneous actions. Returns an empty list if
      * no action is possible.
      *
-     * @param count the positive result of {@link Move#count}
+     * @param count the result of {@link Move#count}
      */
     List<Action> draw(Move move, int count, World world) {
         boolean divided = !(move instanceof Move.Repair) && world.nodes().stream().anyMatch(Node::isServer);
-        Action first = divided ? inTurn(move, count, world) : move.at(world, rng.nextInt(count), rng);
+        Action first = count == 0 ? null
+                : divided ? inTurn(move, count, world) : move.at(world, rng.nextInt(count), rng);
         if (first == null) {
             return List.of();
         }
@@ -52,13 +50,14 @@ final class FaultTurns {
             actions.removeIf(other -> hitsServers(other, world) != hitsServers(first, world));
         }
         actions.add(0, first);
+        world.history().choseFault(move.name());
         return actions;
     }
 
     private Action inTurn(Move move, int count, World world) {
         boolean servers = serversNext.computeIfAbsent(move, key -> rng.chance(share(world)));
         Action other = null;
-        for (int draws = Math.min(MAX_DRAWS, DRAWS_PER_ACTION * count); draws > 0; draws--) {
+        for (int draws = Profile.DRAWS_PER_ACTION * count; draws > 0; draws--) {
             Action action = move.at(world, rng.nextInt(count), rng);
             if (action == null || hitsClient(action, world)) {
                 continue;

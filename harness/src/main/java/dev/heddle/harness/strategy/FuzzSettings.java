@@ -2,8 +2,11 @@ package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.workload.Workload;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The limits of a fuzzing strategy.
@@ -13,11 +16,16 @@ import java.util.Set;
  * @param commands the maximum number of commands per execution; -1 lets each execution draw its own number
  * @param faults the kinds of fault that may happen
  * @param weights the user's weights by move name; the others are drawn
+ * @param rolloutGap the minimum time for which all nodes serve before a rollout replaces the next one
  */
-public record FuzzSettings(
-        Workload workload, int clients, int commands, Set<FaultKind> faults, Map<String, Double> weights) {
-    /** The upper bound on a randomly drawn number of commands. */
-    static final int MAX_COMMANDS = 100;
+public record FuzzSettings(Workload workload, int clients, int commands, Set<FaultKind> faults,
+        Map<String, Double> weights, Duration rolloutGap) {
+    /**
+     * The default gap. With a shorter one, every cluster with a singleton would hit a known Akka defect
+     * (docs/bugs-found.md), which the {@code shutdown} fault finds.
+     */
+    public static final Duration ROLLOUT_GAP = Duration.ofSeconds(20);
+
     /** The name of the move that restarts a node. */
     static final String RECOVER = "recover";
     private static final double MAX_WEIGHT = 1e9;
@@ -36,6 +44,12 @@ public record FuzzSettings(
         });
     }
 
+    /** Creates settings with the default rollout gap. */
+    public FuzzSettings(
+            Workload workload, int clients, int commands, Set<FaultKind> faults, Map<String, Double> weights) {
+        this(workload, clients, commands, faults, weights, ROLLOUT_GAP);
+    }
+
     /** Returns false if the user has set the weight of the move with this name to zero. */
     boolean allows(String move) {
         return weights.getOrDefault(move, 1.0) > 0;
@@ -47,10 +61,11 @@ public record FuzzSettings(
     }
 
     public FuzzSettings withWorkload(Workload other) {
-        return new FuzzSettings(other, clients, commands, faults, weights);
+        return new FuzzSettings(other, clients, commands, faults, weights, rolloutGap);
     }
 
-    FuzzSettings withFaults(Set<FaultKind> others) {
-        return new FuzzSettings(workload, clients, commands, others, weights);
+    FuzzSettings withFaults(Predicate<FaultKind> kept) {
+        return new FuzzSettings(workload, clients, commands, faults.stream().filter(kept).collect(Collectors.toSet()),
+                weights, rolloutGap);
     }
 }

@@ -19,11 +19,6 @@ import java.util.Set;
  * fault left out: swarm testing (Groce et al., ISSTA 2012).
  */
 final class Mix {
-    /** The fraction of executions in which no fault happens at all. */
-    private static final double FAULT_FREE = 0.3;
-    /** The fraction of the remaining executions in which a given kind of fault is enabled. */
-    private static final double PRESENT = 0.6;
-
     /**
      * A move with its weight.
      *
@@ -46,14 +41,14 @@ final class Mix {
     static Mix draw(Rng rng, CommandMove commands, FuzzSettings settings) {
         Set<FaultKind> faults = settings.faults();
         Mix mix = new Mix(settings.weights());
-        boolean faultFree = rng.chance(FAULT_FREE);
+        boolean faultFree = rng.chance(Profile.RARELY);
         // Each draw depends on the move's name, so that no weight depends on which other moves exist.
         long draws = rng.nextLong();
         for (Move move : List.of(Moves.DELIVER, Moves.TIMER, Moves.TASK, Moves.NEXT, Hold.MOVE, commands)) {
             mix.add(move, weight(move, draws), false);
         }
         for (FaultKind kind : Faults.ALL) {
-            boolean present = !faultFree && of(draws, "fault", kind.drawnWith().id()).chance(PRESENT);
+            boolean present = !faultFree && of(draws, "fault", kind.drawnWith().id()).chance(Profile.OFTEN);
             for (Move move : kind.moves()) {
                 if (faults.contains(kind)) {
                     mix.add(move, present ? weight(move, draws) : 0, true);

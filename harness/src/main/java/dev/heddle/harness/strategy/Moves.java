@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The non-fault moves: deliveries, timers and tasks. */
-final class Moves {
-    /** The probability that a timer expires early, if that makes a difference. */
-    private static final double EXPIRES_EARLY = 0.5;
-
+public final class Moves {
     static final Move DELIVER = new Move("deliver", 1, 1) {
         @Override
         public int count(World world) {
@@ -40,7 +37,7 @@ final class Moves {
         @Override
         public Action at(World world, int i, Rng rng) {
             Timer timer = world.timer(i);
-            return world.mayExpire(timer) && rng.chance(EXPIRES_EARLY) ? new Arrival(timer) : timer;
+            return world.mayExpire(timer) && rng.chance(Profile.OFTEN) ? new Arrival(timer) : timer;
         }
     };
     /** Runs a mailbox, a task or a thread. */
@@ -90,8 +87,13 @@ final class Moves {
                                         : move.count(world);
     }
 
+    /** Returns true if the move decides the order of deliveries, and so has no effect in simulated time. */
+    public static boolean isOrder(String move) {
+        return ORDER.stream().anyMatch(known -> known.name().equals(move));
+    }
+
     /** Returns the names of all moves, fault moves last. */
-    static List<String> names() {
+    public static List<String> names() {
         return Stream.of(ORDER.stream().map(Move::name), Stream.of(NEXT.name(), Hold.MOVE.name(), CommandMove.NAME),
                 NetworkFault.ORDINARY.stream().map(Impairment::id),
                 Faults.ALL.stream().map(FaultKind::weightNames).flatMap(List::stream))

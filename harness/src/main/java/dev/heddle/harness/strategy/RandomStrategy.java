@@ -1,26 +1,25 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.delivery.Channel;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.fault.Move;
-import dev.heddle.harness.order.DeliveryPolicies;
-import dev.heddle.harness.order.DeliveryPolicy;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.scheduler.ChoicePoint;
+import dev.heddle.harness.scheduler.Scheduler;
 import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.world.World;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * A strategy that chooses actions at random: it starts every node, then draws a {@link Move} by its weight. A {@link
- * DeliveryPolicy} chooses the message; actions of other kinds are drawn uniformly.
- */
-final class RandomStrategy implements Strategy {
+/** A strategy that starts every node, then draws a {@link Move} by its weight, and one of that move's actions. */
+public final class RandomStrategy implements Strategy {
     private final Rng rng;
     private final FaultTurns turns;
-    private final DeliveryPolicy order;
     /** The moves that are possible in this execution. */
     private Mix.Weighted[] moves;
     /** The weight of each move if it is possible now, otherwise 0. Null before the first choice. */
@@ -31,21 +30,31 @@ final class RandomStrategy implements Strategy {
     private final Deque<Action> atOnce = new ArrayDeque<>();
     private int booted;
 
-    RandomStrategy(FuzzSettings settings, Rng rng, DeliveryPolicies.Kind kind) {
+    /** The scheduler that orders messages, or null for a random walk. */
+    private Scheduler order;
+    private final List<ChoicePoint> deliverable = new ArrayList<>();
+
+    /** Creates a strategy for an execution of full size. */
+    public RandomStrategy(FuzzSettings settings, Rng rng) {
+        this(settings, Profile.MAX_COMMANDS, rng);
+    }
+
+    RandomStrategy(FuzzSettings settings, int maxCommands, Rng rng) {
         this.rng = rng;
         turns = new FaultTurns(rng);
         CommandMove commands = new CommandMove(settings.workload(), settings.clients());
         moves = Mix.draw(rng, commands, settings).moves().toArray(Mix.Weighted[]::new);
-        commands.allow(settings.commands() >= 0 ? settings.commands() : rng.nextInt(FuzzSettings.MAX_COMMANDS + 1));
-        order = kind.inExecution().apply(rng);
+        commands.allow(settings.commands() >= 0 ? settings.commands() : rng.nextInt(maxCommands + 1));
+    }
+
+    void orderMessagesBy(Scheduler scheduler) {
+        order = scheduler;
     }
 
     @Override
     public Action choose(World world) {
-        if (chances == null) {
-            begin(world);
-        }
-        if (atOnce()) {
+        begin(world);
+        if (!atOnce.isEmpty()) {
             return atOnce.remove();
         }
         while (booted < world.size()) {
@@ -54,36 +63,46 @@ final class RandomStrategy implements Strategy {
                 return new Boot(node.name());
             }
         }
-        Action action = null;
+        return drawAction(world, true);
+    }
+
+    /**
+     * Returns simultaneous actions for a system that has started, or an empty list if none is possible.
+     *
+     * @param mayWait false to exclude the moves that only let time pass
+     */
+    List<Action> draw(World world, boolean mayWait) {
+        begin(world);
+        List<Action> actions = new ArrayList<>();
+        for (Action action = drawAction(world, mayWait); action != null; action = atOnce.poll()) {
+            actions.add(action);
+        }
+        return actions;
+    }
+
+    private Action drawAction(World world, boolean mayWait) {
         weigh(world);
-        int drawn = draw();
-        while (drawn >= 0 && action == null) {
+        for (int drawn = drawMove(); drawn >= 0; drawn = drawMove()) {
             Move move = moves[drawn].move();
-            action = moves[drawn].fault()
-                    ? fault(move, counts[drawn], world)
-                    : move.at(world, location(move, counts[drawn], world), rng);
-            if (action == null) {
-                // The action is not possible after all, so another move is drawn.
-                chances[drawn] = 0;
-                drawn = draw();
+            Action action = null;
+            if (moves[drawn].fault()) {
+                atOnce.addAll(turns.draw(move, counts[drawn], world));
+                action = atOnce.poll();
+            } else if (mayWait || move instanceof CommandMove) {
+                action = move.at(world, index(move, counts[drawn], world), rng);
             }
+            if (action != null) {
+                return action;
+            }
+            chances[drawn] = 0;
         }
-        return action;
-    }
-
-    private Action fault(Move move, int count, World world) {
-        if (atOnce.addAll(turns.draw(move, count, world))) {
-            world.history().choseFault(move.name());
-        }
-        return atOnce.poll();
-    }
-
-    @Override
-    public boolean atOnce() {
-        return !atOnce.isEmpty();
+        return null;
     }
 
     private void begin(World world) {
+        if (chances != null) {
+            return;
+        }
         moves = Stream.of(moves).filter(each -> Moves.exists(each.move(), world)).toArray(Mix.Weighted[]::new);
         chances = new double[moves.length];
         counts = new int[moves.length];
@@ -93,8 +112,18 @@ final class RandomStrategy implements Strategy {
         }
     }
 
-    private int location(Move move, int count, World world) {
-        return move == Moves.DELIVER ? order.message(world, count) : rng.nextInt(count);
+    private int index(Move move, int count, World world) {
+        if (move != Moves.DELIVER || order == null) {
+            return rng.nextInt(count);
+        }
+        deliverable.clear();
+        for (int c = 0; c < world.channelCount(); c++) {
+            Channel channel = world.channel(c);
+            for (int i = 0; i < channel.choices(); i++) {
+                deliverable.add(channel.get(i).choicePoint());
+            }
+        }
+        return deliverable.indexOf(order.choose(deliverable));
     }
 
     private void weigh(World world) {
@@ -120,7 +149,7 @@ final class RandomStrategy implements Strategy {
     }
 
     /** Draws a move by its weight. Returns its index, or -1 if none is possible. */
-    private int draw() {
+    private int drawMove() {
         double total = 0;
         for (double chance : chances) {
             total += chance;

@@ -11,7 +11,6 @@ import dev.heddle.harness.world.World;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 
 /**
  * A strategy that runs several rounds of commands and faults in one execution in simulated time, to amortize an
@@ -55,8 +54,7 @@ public final class WithRounds implements Strategy {
      * liveness.
      */
     private Strategy newStrategy() {
-        return strategies.apply(round, settings.withFaults(
-                settings.faults().stream().filter(kind -> isLast() || kind != Sever.KIND).collect(Collectors.toSet())));
+        return strategies.apply(round, settings.withFaults(kind -> isLast() || kind != Sever.KIND));
     }
 
     private boolean isLast() {

@@ -1,7 +1,8 @@
 /**
- * Strategies decide what happens next.
+ * Strategies decide what happens next. Search and replay are strategies over one loop.
  *
- * <p>To add one, implement {@link dev.heddle.harness.strategy.Strategy} and list its factory in
- * {@link dev.heddle.harness.strategy.Strategies}. Fuzzing and replay are strategies over one loop.
+ * <p>An execution is a default schedule plus perturbations. {@link dev.heddle.harness.strategy.Round} draws them for a
+ * scenario, {@link dev.heddle.harness.strategy.ThreadSearch} for an existing test, and {@link
+ * dev.heddle.harness.strategy.Profile} has all their numbers.
  */
 package dev.heddle.harness.strategy;

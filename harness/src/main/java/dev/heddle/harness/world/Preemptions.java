@@ -5,8 +5,7 @@ import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.random.LogUniform;
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.scheduler.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,32 +19,10 @@ import java.util.function.BooleanSupplier;
  * The logic that decides where running code is preempted.
  *
  * <p>A replay knows the locations in advance from {@link Preempt} events. A search cannot know which locations the next
- * step will reach, so it decides only when the code reaches a source location, and then inserts the event into the
- * history before the current step.
+ * step will reach, so it decides only when the code reaches a source location.
  */
 public final class Preemptions {
-    /** The fraction of a search's executions that have preemptions. */
-    private static final double SHARE = 0.6;
-    private static final int MAX_PER_EXECUTION = 4;
-    /** Each execution draws the probability of a preemption at an operation on shared memory from this range. */
-    private static final LogUniform CHANCE = new LogUniform(0.002, 0.5);
-    /**
-     * The factor by which that probability is lower for memory that only one actor, task or thread has touched so far.
-     */
-    private static final double UNSHARED_FACTOR = 0.1;
-
-    /** Preemptions at a location become rarer once a step has reached it this many times, as happens in a loop. */
-    private static final int FEW_OPERATIONS = 4;
-    /**
-     * The per-execution limit on extra preemptions that target conflicting accesses, and the range of their
-     * probability at a new location.
-     */
-    private static final int MAX_AIMED = 24;
-    private static final LogUniform AIMED_CHANCE = new LogUniform(0.05, 0.8);
-
     private final World world;
-    /** The number of targeted preemptions at each location. Each halves the probability of the next one there. */
-    private final Map<String, Integer> aimedAt = new HashMap<>();
     private final Set<Planned> planned = new LinkedHashSet<>();
     /**
      * The planned preemptions by source location. Every operation looks up its location, and a schedule for a test
@@ -56,11 +33,8 @@ public final class Preemptions {
     private final Map<Place, Integer> reached = new HashMap<>();
     private final Set<String> sharedVariables = new HashSet<>();
     private Depth depth = Depth.APPLICATION;
-    private Rng rng;
-    private double chance;
-    private int left;
-    private double aimedChance;
-    private int aimedLeft;
+    private Chooser chooser;
+
     /** The time of the previous step, or -1 if a search must not preempt the current step. */
     private long beforeNanos;
 
@@ -74,6 +48,25 @@ public final class Preemptions {
          * near miss of TSVD (Li et al., SOSP 2019).
          */
         CONFLICTING
+    }
+
+    /**
+     * An operation that running code is about to perform.
+     *
+     * @param target the object that it accesses, or null
+     */
+    public record Reached(Endpoint owner, Site site, Object target, Sharing sharing) {}
+
+    /** The part of a search that decides on preemptions, and records them. */
+    public interface Chooser {
+
+        /** Returns true if the code has to stop; see {@link Preemptions#reach}. */
+        boolean preempts(Reached operation, BooleanSupplier canStop);
+
+        /** Returns false if the chooser needs no further operations. */
+        default boolean isActive() {
+            return true;
+        }
     }
 
     private record Place(Endpoint owner, String location) {}
@@ -97,9 +90,7 @@ public final class Preemptions {
         planned.clear();
         plannedAt.clear();
         sharedVariables.clear();
-        aimedAt.clear();
-        left = 0;
-        aimedLeft = 0;
+        chooser = null;
     }
 
     /**
@@ -110,14 +101,9 @@ public final class Preemptions {
         return sharedVariables;
     }
 
-    /** Draws the preemptions for the rest of this round from a generator. */
-    public void search(Rng source) {
-        rng = source;
-        left = rng.chance(SHARE) ? 1 + rng.nextInt(MAX_PER_EXECUTION) : 0;
-        chance = CHANCE.next(rng);
-        aimedLeft = left == 0 ? 0 : MAX_AIMED;
-        aimedChance = 0;
-        aimedAt.clear();
+    /** Lets a search choose the preemptions from now on. */
+    public void search(Chooser decisions) {
+        chooser = decisions;
     }
 
     public Depth depth() {
@@ -162,7 +148,7 @@ public final class Preemptions {
 
     /** Returns false if no preemption can happen, so that running code need not call {@link #reach}. */
     public boolean arePossible() {
-        return left + aimedLeft > 0 || !planned.isEmpty() || world.deviations().needOperations();
+        return chooser != null && chooser.isActive() || !planned.isEmpty();
     }
 
     /**
@@ -170,42 +156,28 @@ public final class Preemptions {
      *
      * @param canStop returns false if the code is in a state in which it cannot be preempted; it may be slow
      */
-    public boolean reach(Endpoint owner, String location, Sharing sharing, BooleanSupplier canStop) {
-        if (owner.isOnServer()) {
+    public boolean reach(Reached operation, BooleanSupplier canStop) {
+        if (operation.owner().isOnServer()) {
             return false;
-        } else if (world.deviations().preempts(owner, location, sharing != Sharing.NONE, canStop)) {
-            return true;
-        } else if (isPlanned(owner, location)) {
+        } else if (isPlanned(operation.owner(), operation.site().location())) {
             return canStop.getAsBoolean();
-        } else if (left + aimedLeft == 0 || beforeNanos < 0) {
-            return false;
         }
-        int occurrence = reached.merge(new Place(owner, location), 1, Integer::sum);
-        boolean aimed = sharing == Sharing.CONFLICTING && aimedLeft > 0;
-        double probability =
-                aimed ? aimedChance(location) : sharing == Sharing.NONE ? chance * UNSHARED_FACTOR : chance;
-        if (!aimed && left == 0 || !rng.chance(probability * FEW_OPERATIONS / Math.max(FEW_OPERATIONS, occurrence))
-                || !world.model().hasWorkSoon()) {
-            return false;
-        }
-        Preempt preempt = new Preempt(owner.name(), location, occurrence);
+        return chooser != null && beforeNanos >= 0 && chooser.preempts(operation, canStop);
+    }
+
+    /** Counts an operation, and returns its 1-based occurrence at its location in the current step. */
+    public int countInStep(Reached operation) {
+        return reached.merge(new Place(operation.owner(), operation.site().location()), 1, Integer::sum);
+    }
+
+    /** Records a preemption as if it had been planned before the current step. Returns false if that is impossible. */
+    public boolean insertBeforeStep(Preempt preempt, BooleanSupplier canStop) {
         Action event = world.model().between(beforeNanos, world.nowNanos(), preempt);
         if (event == null || !canStop.getAsBoolean()) {
             return false;
         }
-        if (aimed) {
-            aimedLeft--;
-            aimedAt.merge(location, 1, Integer::sum);
-        } else {
-            left--;
-        }
         world.history().insertBeforeStep(event);
         return true;
-    }
-
-    private double aimedChance(String location) {
-        aimedChance = aimedChance == 0 ? AIMED_CHANCE.next(rng) : aimedChance;
-        return aimedChance / (1 << aimedAt.getOrDefault(location, 0));
     }
 
     private boolean isPlanned(Endpoint owner, String location) {

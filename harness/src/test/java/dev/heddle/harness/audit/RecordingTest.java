@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.audit.TraceComparison.Difference;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
@@ -24,7 +23,7 @@ class RecordingTest {
     private static List<String> search(ToyTarget target, RunOptions options) {
         List<String> lines = new ArrayList<>();
         new Recording(target, target.invariants(), options, lines::add)
-                .search(Strategies.all().get(0), target.settings(options.network()), 3, 5);
+                .search(target.settings(options.network()), 3, 5);
         return lines;
     }
 

@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.RandomDeviations;
+import dev.heddle.harness.strategy.Profile;
+import dev.heddle.harness.strategy.Surveys;
+import dev.heddle.harness.strategy.ThreadSearch;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyTask;
 import dev.heddle.harness.toy.ToyTimer;
@@ -20,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,16 +32,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeviationsTest {
     /** Submits tasks with these names, and returns the order in which they run. */
     private static List<String> order(Consumer<World> prepare, String... names) {
+        return searchedOrder(world -> {
+            prepare.accept(world);
+            return () -> {};
+        }, names);
+    }
+
+    private static List<String> searchedOrder(Function<World, Runnable> start, String... names) {
         Bench bench = new Bench(1, NetworkKind.FIFO, Timing.SIMULATED);
         bench.world.deviations().enable();
         bench.boot();
-        prepare.accept(bench.world);
+        Runnable beforeStep = start.apply(bench.world);
         List<String> ran = new ArrayList<>();
         for (String name : names) {
             bench.world.port().submit(new ToyTask(bench.at("n1"), name, () -> ran.add(name)));
         }
         bench.world.endStep();
         while (bench.world.time().next() != null) {
+            beforeStep.run();
             bench.world.apply(bench.world.time().next());
         }
         return ran;
@@ -87,9 +99,9 @@ class DeviationsTest {
         for (long seed = 0; seed < 30; seed++) {
             long own = seed;
             List<World> searched = new ArrayList<>();
-            List<String> found = order(world -> {
+            List<String> found = searchedOrder(world -> {
                 searched.add(world);
-                world.deviations().search(new RandomDeviations(world, own, () -> 0));
+                return ThreadSearch.start(world, Profile.draw(own, new Rng(own)), own, new Surveys(List.of(), () -> 0));
             }, names);
             List<Event> chosen = searched.get(0).deviations().chosen();
             assertEquals(found, order(world -> chosen.forEach(

@@ -14,7 +14,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.strategy.Moves;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
 import java.util.ArrayList;
@@ -194,8 +194,7 @@ class NodeFaultsTest {
                         "trickle-reply", "outage", "scale-out", "upgrade", "roll-back", "too-many-connections",
                         "hang", "stall-reply", "lose-connect", "lose-close", "black-hole", "forget-idle",
                         "error-before", "error-after", "new-address", "dns"),
-                Strategies.moves());
-        assertEquals("random", Strategies.all().get(0).id());
+                Moves.names());
         assertEquals("partition", PartitionFault.KIND.id());
     }
 }

@@ -5,8 +5,6 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
 import java.util.List;
@@ -14,37 +12,32 @@ import java.util.stream.Collectors;
 
 /** A builder for searches on the toy target. */
 record SearchSetup(
-        ToyTarget target, long seed, long executions, long timeNanos, int jobs, boolean keepGoing,
-        StrategyFactory strategy) {
+        ToyTarget target, long seed, long executions, long timeNanos, int jobs, boolean keepGoing) {
     static final long FOREVER = Long.MAX_VALUE;
     static final Runnable NO_TICK = () -> {};
 
     static SearchSetup of(Bug bug, long executions) {
-        return new SearchSetup(ToyTarget.of(3, bug), 1, executions, FOREVER, 1, false, Strategies.all().get(0));
-    }
-
-    SearchSetup strategy(StrategyFactory other) {
-        return new SearchSetup(target, seed, executions, timeNanos, jobs, keepGoing, other);
+        return new SearchSetup(ToyTarget.of(3, bug), 1, executions, FOREVER, 1, false);
     }
 
     SearchSetup with(ToyTarget other) {
-        return new SearchSetup(other, seed, executions, timeNanos, jobs, keepGoing, strategy);
+        return new SearchSetup(other, seed, executions, timeNanos, jobs, keepGoing);
     }
 
     SearchSetup jobs(int number) {
-        return new SearchSetup(target, seed, executions, timeNanos, number, keepGoing, strategy);
+        return new SearchSetup(target, seed, executions, timeNanos, number, keepGoing);
     }
 
     SearchSetup seed(long number) {
-        return new SearchSetup(target, number, executions, timeNanos, jobs, keepGoing, strategy);
+        return new SearchSetup(target, number, executions, timeNanos, jobs, keepGoing);
     }
 
     SearchSetup nanos(long limit) {
-        return new SearchSetup(target, seed, executions, limit, jobs, keepGoing, strategy);
+        return new SearchSetup(target, seed, executions, limit, jobs, keepGoing);
     }
 
     SearchSetup goingOn() {
-        return new SearchSetup(target, seed, executions, timeNanos, jobs, true, strategy);
+        return new SearchSetup(target, seed, executions, timeNanos, jobs, true);
     }
 
     SearchOptions options() {
@@ -52,7 +45,6 @@ record SearchSetup(
                 Header.of("toy", 3, seed),
                 target.invariants().stream().map(Invariant::id).collect(Collectors.toSet()),
                 RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(80),
-                strategy,
                 target.settings(NetworkKind.FIFO),
                 executions,
                 timeNanos,

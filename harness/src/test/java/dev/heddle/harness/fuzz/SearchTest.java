@@ -9,8 +9,6 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.StepListener;
-import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
 import java.util.List;
@@ -19,7 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SearchTest {
@@ -33,10 +30,9 @@ class SearchTest {
         assertEquals(bytes(one), bytes(setup.jobs(4).run()));
     }
 
-    @ParameterizedTest
-    @MethodSource("strategies")
+    @Test
     @Tag("long")
-    void everyStrategyFindsTheSameBytesWithAnyNumberOfJobs(StrategyFactory strategy) {
+    void aSearchFindsTheSameBytesWithAnyNumberOfJobs() {
         ToyTarget rare = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> {
             if (node.incarnation() == 4) {
                 world.port().failed(new Failure(node.index(), node.name(), new IllegalStateException("fourth start")));
@@ -44,7 +40,7 @@ class SearchTest {
                 world.port().failed(new Failure(node.index(), node.name(), new ArithmeticException("third start")));
             }
         });
-        SearchSetup setup = SearchSetup.of(Bug.NONE, 1500).with(rare).strategy(strategy).goingOn();
+        SearchSetup setup = SearchSetup.of(Bug.NONE, 1500).with(rare).goingOn();
         SearchResult one = setup.run();
         assertEquals(2, one.failures().size());
         for (int jobs : new int[] {2, 3}) {
@@ -56,20 +52,15 @@ class SearchTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("strategies")
+    @Test
     @Tag("long")
-    void countsAreTheSameWithAnyNumberOfJobs(StrategyFactory strategy) {
-        SearchSetup setup = SearchSetup.of(Bug.VOTES_TWICE, 700).strategy(strategy).goingOn();
+    void countsAreTheSameWithAnyNumberOfJobs() {
+        SearchSetup setup = SearchSetup.of(Bug.VOTES_TWICE, 700).goingOn();
         Tally one = setup.run().tally();
         assertEquals(700, one.executions());
         for (int jobs : new int[] {2, 3}) {
             assertEquals(one.deliveries(), setup.jobs(jobs).run().tally().deliveries());
         }
-    }
-
-    static List<StrategyFactory> strategies() {
-        return Strategies.all();
     }
 
     /** Execution 0 is reported even though it is delayed until a later execution has found a violation. */

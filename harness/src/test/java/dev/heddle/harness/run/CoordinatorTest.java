@@ -18,8 +18,8 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.RandomStrategy;
 import dev.heddle.harness.strategy.ScheduleReplay;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.Bug;
@@ -37,7 +37,7 @@ class CoordinatorTest {
     private static final RunOptions FIFO = RunOptions.on(NetworkKind.FIFO);
 
     private static Strategy random(ToyTarget target, NetworkKind network, long seed) {
-        return Strategies.all().get(0).create(target.settings(network), new Rng(seed));
+        return new RandomStrategy(target.settings(network), new Rng(seed));
     }
 
     private static Strategy script(String lines) {

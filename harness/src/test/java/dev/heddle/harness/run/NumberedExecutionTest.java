@@ -2,10 +2,10 @@ package dev.heddle.harness.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.strategy.Profile;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,9 +15,13 @@ class NumberedExecutionTest {
     @ValueSource(longs = {0, 1, -1, Long.MIN_VALUE, 0x8000_0000_0000_0001L})
     void noTwoGeneratorsOfAnExecutionCoincide(long seed) {
         NumberedExecution execution = new NumberedExecution(seed, 0);
-        List<Long> first = Stream.concat(
-                Stream.of(execution.rng()), Stream.of(NumberedExecution.Part.values()).map(execution::rng))
-                .map(Rng::nextLong).toList();
-        assertEquals(first.size(), Set.copyOf(first).size());
+        List<Profile> profiles = List.of(Profile.draw(0, execution.rng()), execution.profile(0), execution.profile(1));
+        assertEquals(profiles.size(), profiles.stream().map(Profile::packetRate).distinct().count());
+    }
+
+    @Test
+    void executionsGrowFromSmallToLarge() {
+        assertEquals(List.of(16, 32, 64, 2048, 2048), LongStream.of(0, 1, 2, 64, Long.MAX_VALUE)
+                .mapToObj(number -> new NumberedExecution(1, number).profile(0).size()).toList());
     }
 }

@@ -19,7 +19,6 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.toy.RacyTarget;
 import dev.heddle.harness.toy.Script;
 import java.util.ArrayList;
@@ -151,7 +150,7 @@ class PreemptionTest {
                 NumberedExecution execution = new NumberedExecution(1, i);
                 List<String> found = new ArrayList<>();
                 Outcome outcome = execution.run(
-                        search, Strategies.all().get(0), settings, new TraceWriter(found::add));
+                        search, settings, new TraceWriter(found::add));
                 if (outcome instanceof Outcome.Violated) {
                     finds++;
                     Header header = Header.of("racy", 1, search.world().seed()).withTiming(options.timing());

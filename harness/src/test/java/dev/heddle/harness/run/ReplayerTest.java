@@ -17,7 +17,7 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.strategy.RandomStrategy;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
@@ -63,7 +63,7 @@ class ReplayerTest {
                 List<String> found = new ArrayList<>();
                 Outcome outcome = coordinator.run(
                         seed,
-                        Strategies.all().get(0).create(settings, new Rng(seed)),
+                        new RandomStrategy(settings, new Rng(seed)),
                         new TraceWriter(found::add));
                 Header header = Header.of("toy", 3, seed).withNetwork(network);
                 Schedule schedule = new Schedule(header, coordinator.world().history().events());

@@ -22,7 +22,6 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyLiveness;
 import dev.heddle.harness.toy.ToyTarget;
@@ -51,7 +50,7 @@ class RoundsTest {
         Target target = TARGET.withReaction(Duration.ofSeconds(reactionSeconds));
         try (RoundTrip trip = new RoundTrip(target, List.of(ToyLiveness.leader()), OPTIONS, HEADER)) {
             for (int i = 0; i < 60; i++) {
-                assertEquals(Optional.empty(), trip.difference(i, Strategies.all().get(0), SETTINGS));
+                assertEquals(Optional.empty(), trip.difference(i, SETTINGS));
             }
         }
     }
@@ -62,7 +61,7 @@ class RoundsTest {
         try (Coordinator coordinator = new Coordinator(TARGET, List.of(), OPTIONS)) {
             for (int i = 0; i < 60; i++) {
                 List<Long> starts = new ArrayList<>();
-                new NumberedExecution(1, i).run(coordinator, Strategies.all().get(0), SETTINGS, (action, world) -> {
+                new NumberedExecution(1, i).run(coordinator, SETTINGS, (action, world) -> {
                     if (At.plain(action.toEvent()) instanceof Settle.NextRound) {
                         starts.add(world.nowNanos());
                         assertEquals(3, world.upCount());
@@ -84,7 +83,7 @@ class RoundsTest {
     void faultsComeWithCommandsEvenIfClientsSendNoOthers() {
         var settings = new FuzzSettings(TARGET.workload(), 2, -1, Set.of(Crash.KIND), Map.of("command", 1e-12));
         try (var coordinator = new Coordinator(TARGET.withReaction(Duration.ofSeconds(1)), List.of(), OPTIONS)) {
-            new NumberedExecution(1, 0).run(coordinator, Strategies.all().get(0), settings, StepListener.NONE);
+            new NumberedExecution(1, 0).run(coordinator, settings, StepListener.NONE);
             assertTrue(coordinator.events().stream().map(At::plain).anyMatch(Command.class::isInstance));
         }
     }
@@ -105,7 +104,7 @@ class RoundsTest {
     void livenessIsNotJudgedAgainstATimeThatTheTargetHasNotPromised() {
         try (Coordinator coordinator = new Coordinator(TARGET, List.of(new ToyLiveness(cluster -> false)), OPTIONS)) {
             assertInstanceOf(Outcome.Passed.class,
-                    new NumberedExecution(1, 0).run(coordinator, Strategies.all().get(0), SETTINGS, StepListener.NONE));
+                    new NumberedExecution(1, 0).run(coordinator, SETTINGS, StepListener.NONE));
             assertEquals(2,
                     coordinator.events().stream().map(At::plain).filter(Settle.NextRound.class::isInstance).count());
         }

@@ -17,10 +17,9 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.Profile;
+import dev.heddle.harness.strategy.Round;
 import dev.heddle.harness.strategy.ScheduleReplay;
-import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.WithEnd;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.OneLeader;
 import dev.heddle.harness.toy.Script;
@@ -29,6 +28,7 @@ import dev.heddle.harness.toy.ToyTarget;
 import dev.heddle.harness.toy.ToyTask;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -232,8 +232,9 @@ class SettlingTest {
     }
 
     private static List<String> lines(Coordinator coordinator, int seed, int settleMillis) {
-        Strategy random = Strategies.all().get(0).create(TARGET.settings(NetworkKind.FIFO), new Rng(seed));
-        coordinator.run(seed, WithEnd.of(random, new Rng(~seed), Limits.DEFAULT, settleMillis, 0.1),
+        Round.Bounds bounds = new Round.Bounds(Limits.DEFAULT, Duration.ZERO, settleMillis, 0.1);
+        Profile profile = Profile.draw(seed, new Rng(~seed));
+        coordinator.run(seed, new Round(TARGET.settings(NetworkKind.FIFO), bounds, profile, new Rng(seed)),
                 StepListener.NONE);
         return new ArrayList<>(Script.lines(coordinator.world().history().events()).lines().toList());
     }

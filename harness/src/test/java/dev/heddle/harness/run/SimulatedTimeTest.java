@@ -17,7 +17,6 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Limits;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
@@ -60,7 +59,7 @@ class SimulatedTimeTest {
                 NumberedExecution execution = new NumberedExecution(1, i);
                 List<String> steps = new ArrayList<>();
                 Outcome outcome =
-                        execution.run(coordinator, Strategies.all().get(0), settings, new TraceWriter(steps::add));
+                        execution.run(coordinator, settings, new TraceWriter(steps::add));
                 if (outcome instanceof Outcome.Violated violated) {
                     finds++;
                     Header header = HEADER.withNetwork(network).withTiming(options.timing())

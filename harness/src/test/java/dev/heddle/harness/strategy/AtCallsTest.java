@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 class AtCallsTest {
     private static final int SEEDS = 3_000;
     private static final int POLLS = 50;
-    private static final Limits LIMITS = Limits.ofTime(Duration.ofHours(1));
 
     /** A call of n1 that begins the following calls when it ends. */
     private static final class ToyCall extends Task {
@@ -70,8 +69,13 @@ class AtCallsTest {
         List<String> hit = new ArrayList<>();
         for (int seed = 0; seed < SEEDS; seed++) {
             Bench bench = calling(texts);
-            WithEnd end = WithEnd.of(world -> world.time().next(), new Rng(seed), LIMITS, 0, 0);
-            Strategy strategy = AtCalls.sometimes(end, end, settings, new Rng(seed));
+            Rng rng = new Rng(seed);
+            Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
+            AtCalls source = new AtCalls(settings, Profile.RATE.next(rng), rng);
+            Strategy strategy = world -> {
+                source.plan(world, agenda);
+                return world.time().next() == null ? null : agenda.next();
+            };
             for (Action next = strategy.choose(bench.world); next != null; next = strategy.choose(bench.world)) {
                 if (next instanceof Intervention) {
                     hit.add(bench.world.time().next().text());

@@ -78,7 +78,7 @@ class FaultTurnsTest {
         List<String> lines = new ArrayList<>();
         try (Coordinator coordinator = new Coordinator(target, List.of(), options)) {
             for (int i = 0; i < 300; i++) {
-                new NumberedExecution(1, i).run(coordinator, Strategies.all().get(0), settings, StepListener.NONE);
+                new NumberedExecution(1, i).run(coordinator, settings, StepListener.NONE);
                 coordinator.events().forEach(event -> lines.add(At.plain(event).line()));
             }
         }

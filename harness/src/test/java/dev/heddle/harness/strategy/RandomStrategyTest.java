@@ -9,6 +9,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Arrive;
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.event.Run;
 import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Command;
@@ -20,7 +21,6 @@ import dev.heddle.harness.fault.Outage;
 import dev.heddle.harness.fault.PartitionFault;
 import dev.heddle.harness.fault.Recover;
 import dev.heddle.harness.fault.Reset;
-import dev.heddle.harness.order.DeliveryPolicies;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.RunOptions;
@@ -49,7 +49,7 @@ class RandomStrategyTest {
 
     private static List<Event> events(FuzzSettings settings, NetworkKind network, long seed) {
         try (Coordinator coordinator = new Coordinator(TARGET, List.of(), RunOptions.on(network))) {
-            coordinator.run(1, Strategies.all().get(0).create(settings, new Rng(seed)), StepListener.NONE);
+            coordinator.run(1, new RandomStrategy(settings, new Rng(seed)), StepListener.NONE);
             return coordinator.world().history().events();
         }
     }
@@ -139,7 +139,7 @@ class RandomStrategyTest {
         Bench bench = new Bench(3, NetworkKind.FIFO, Timing.ASYNCHRONOUS);
         FuzzSettings settings = new FuzzSettings(
                 Workload.NONE, 0, 0, Set.of(PartitionFault.KIND), Map.of("cut", 1.0, "split", 1.0, "heal", 1.0));
-        RandomStrategy strategy = new RandomStrategy(settings, new Rng(1), DeliveryPolicies.ALL.get(0));
+        RandomStrategy strategy = new RandomStrategy(settings, new Rng(1));
         for (int i = 0; i < 3; i++) {
             bench.apply(strategy.choose(bench.world));
         }
@@ -159,7 +159,7 @@ class RandomStrategyTest {
         Bench bench = new Bench(1, NetworkKind.UDP, Timing.ASYNCHRONOUS);
         FuzzSettings settings = new FuzzSettings(
                 Workload.NONE, 0, 0, Set.of(Drop.KIND), Map.of("drop", 1e9, "deliver", 1e-6));
-        RandomStrategy strategy = new RandomStrategy(settings, new Rng(1), DeliveryPolicies.ALL.get(0));
+        RandomStrategy strategy = new RandomStrategy(settings, new Rng(1));
         bench.apply(strategy.choose(bench.world));
         Action within = bench.send("n1", "n1/x", "a");
         assertEquals(within, strategy.choose(bench.world));
@@ -173,14 +173,14 @@ class RandomStrategyTest {
         bench.arm("n1", "tick", 5);
         FuzzSettings settings = new FuzzSettings(
                 Workload.NONE, 0, 0, Set.of(Outage.KIND), Map.of("outage", 1e9));
-        Strategy random = new RandomStrategy(settings, new Rng(seed), DeliveryPolicies.ALL.get(0));
-        Strategy strategy = new InSimulatedTime(random, new Rng(1), Duration.ZERO);
+        Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
+        new AtGaps(new RandomStrategy(settings, new Rng(seed)), Duration.ZERO, Profile.PLAIN, new Rng(1))
+                .plan(bench.world, agenda);
         List<Event> crashes = new ArrayList<>();
-        do {
-            Action crash = strategy.choose(bench.world);
+        for (Action crash = agenda.next(); crash instanceof Intervention; crash = agenda.next()) {
             crashes.add(crash.toEvent());
             bench.apply(crash);
-        } while (random.atOnce());
+        }
         assertTrue(crashes.size() > 1, crashes::toString);
         assertEquals(1, crashes.stream().map(Event::atNanos).distinct().count(), crashes::toString);
         assertEquals(crashes.size(), crashes.stream().distinct().count(), crashes::toString);

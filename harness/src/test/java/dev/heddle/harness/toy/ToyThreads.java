@@ -5,6 +5,8 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.scheduler.Granularity;
+import dev.heddle.harness.scheduler.Site;
 import dev.heddle.harness.thread.ExecutionThreads.Waiter;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
@@ -34,7 +36,8 @@ public final class ToyThreads {
     public void reach(String place) {
         Endpoint owner = world.port().running();
         if (world.preemptions().arePossible()
-                && world.preemptions().reach(owner, place, Preemptions.Sharing.SHARED, () -> true)) {
+                && world.preemptions().reach(new Preemptions.Reached(owner,
+                        new Site(place, "", true, Granularity.MEMORY), null, Preemptions.Sharing.SHARED), () -> true)) {
             preempted++;
             try {
                 suspend(resume -> world.port().ready(new Resumption(owner, place), resume));

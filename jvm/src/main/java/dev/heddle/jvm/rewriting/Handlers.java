@@ -18,9 +18,6 @@ public final class Handlers {
     public static final String READS_ALL = "";
     /** The variable that stands for an object's intrinsic lock and wait set. */
     public static final String MONITOR = "monitor";
-    /** The variable of an access through a handle or an offset, which may be any field or element of its object. */
-    public static final String ANY_FIELD = "any field";
-
     private static final String[] READING_PREFIXES = ("get is has contains peek size length first last element index "
             + "to forEach iterator stream keySet keys values entrySet intValue longValue available remaining")
             .split(" ");

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
+import dev.heddle.harness.scheduler.Site;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -54,12 +55,12 @@ record SyncOperation(List<Type> operands, String variable, boolean writes) imple
         } else if (accessesMemory(owner)) {
             boolean hasHolder = takesObject && arguments.size() > valueCount(call.name);
             return !isStatic && OF_MEMORY.matcher(call.name).matches()
-                    ? new SyncOperation(hasHolder ? arguments : all, Handlers.ANY_FIELD, writes)
+                    ? new SyncOperation(hasHolder ? arguments : all, Site.ANY_FIELD, writes)
                     : null;
         } else if (!PreemptionPoints.isConcurrent(owner) && !SYNCHRONIZED.matcher(owner).matches()) {
             return null;
         } else if (owner.endsWith("FieldUpdater") && !isStatic && takesObject) {
-            return new SyncOperation(arguments, Handlers.ANY_FIELD, writes);
+            return new SyncOperation(arguments, Site.ANY_FIELD, writes);
         }
         return call.name.equals("unpark") && takesObject
                 ? new SyncOperation(arguments, THREAD, true)

@@ -12,9 +12,10 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.Profile;
+import dev.heddle.harness.strategy.RandomPreemptions;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.WithPreemptions;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
@@ -106,7 +107,7 @@ public final class Simulation implements Target {
                 Stream.concat(events.stream(), Stream.of(END)).map(Faults.VOCABULARY::parse).toList());
         Transcript transcript = new Transcript(traces);
         Outcome outcome =
-                coordinator.run(seed, preempts ? new WithPreemptions(replay, new Rng(seed)) : replay, transcript);
+                coordinator.run(seed, preempts ? preempting(replay, new Rng(seed)) : replay, transcript);
         if (outcome instanceof Outcome.Unsupported rejected) {
             transcript.lines.add("refused: " + rejected.uncontrolled().what());
         }
@@ -159,5 +160,14 @@ public final class Simulation implements Target {
     @Override
     public TargetSystem open(World world) {
         return new Processes(world, unchecked(main), main.getClass().getClassLoader());
+    }
+
+    private static Strategy preempting(Strategy strategy, Rng rng) {
+        return world -> {
+            if (world.deliveries() == 0) {
+                world.preemptions().search(new RandomPreemptions(world, Profile.draw(0, rng).preemptionRate(), rng));
+            }
+            return strategy.choose(world);
+        };
     }
 }

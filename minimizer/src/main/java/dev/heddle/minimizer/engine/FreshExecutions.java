@@ -5,9 +5,7 @@ import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.StrategyFactory;
 import java.util.function.Function;
 
 /**
@@ -17,18 +15,17 @@ import java.util.function.Function;
  * @param limits the length of an execution
  */
 public record FreshExecutions(
-        StrategyFactory strategies, Function<Target, FuzzSettings> settings, Limits limits) {
+        Function<Target, FuzzSettings> settings, Limits limits) {
     /** The default search settings. */
     public static final FreshExecutions BY_DEFAULT = new FreshExecutions(
-            Strategies.all().get(0),
             target -> new FuzzSettings(
                     target.workload(), target.clients(), target.preferences().commands(), target.faults(),
                     target.preferences().weights()),
             Limits.DEFAULT);
 
     /** Returns the settings of a search; each target has its own workload. */
-    public static FreshExecutions of(StrategyFactory strategies, FuzzSettings settings, Limits limits) {
-        return new FreshExecutions(strategies, target -> settings.withWorkload(target.workload()), limits);
+    public static FreshExecutions of(FuzzSettings settings, Limits limits) {
+        return new FreshExecutions(target -> settings.withWorkload(target.workload()), limits);
     }
 
     /**
@@ -37,7 +34,7 @@ public record FreshExecutions(
      */
     Strategy strategy(Coordinator coordinator, NumberedExecution execution) {
         Strategy complete =
-                execution.strategy(strategies, settings.apply(coordinator.target()), coordinator, limits.withRounds(1));
+                execution.strategy(settings.apply(coordinator.target()), coordinator, limits.withRounds(1));
         return world -> limits.deliveriesUsedUp(world) && !world.recoveryPhase().begun() ? null
                 : complete.choose(world);
     }

@@ -11,6 +11,8 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.scheduler.Granularity;
+import dev.heddle.harness.scheduler.Site;
 import dev.heddle.harness.thread.ExecutionThreads.Waiter;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.TargetSystem;
@@ -122,7 +124,8 @@ public final class Racy implements Target, TargetSystem, NodeView {
             added++;
         });
         int read = count;
-        if (world.preemptions().reach(self, "Racy.java:7", Preemptions.Sharing.SHARED, () -> true)) {
+        if (world.preemptions().reach(new Preemptions.Reached(self,
+                new Site("Racy.java:7", "", true, Granularity.MEMORY), null, Preemptions.Sharing.SHARED), () -> true)) {
             Thread thread = Thread.currentThread();
             preempted = () -> thread;
             world.port().ready(new Resumption(self, "Racy.java:7"), () -> world.threads().resume(preempted));

@@ -11,7 +11,6 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.strategy.Strategies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -97,7 +96,7 @@ final class ActCommands {
         }
         long seed = words.length == 2 ? Long.parseLong(words[1]) : session.header().seed() + ++explorations;
         int from = session.position();
-        int chosen = session.explore(Strategies.all().get(0), seed, steps);
+        int chosen = session.explore(seed, steps);
         view.note(Presentation.steps(chosen) + " chosen with seed " + seed);
         if (chosen > 0) {
             Stop hit = session.goForward(moves.stops(), chosen);

@@ -79,7 +79,7 @@ public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions 
         try (RoundTrip trip = HangGuard.open(() -> new RoundTrip(
                 instance, instance.invariants(target.invariants()), options.run(), target.header()))) {
             return HangGuard.call(() -> IntStream.range(0, executions).boxed()
-                    .flatMap(i -> trip.difference(i, options.strategy(), own)
+                    .flatMap(i -> trip.difference(i, own)
                             .map(text -> "execution " + i + ": " + text).stream())
                     .findFirst(), trip::heartbeat);
         }
@@ -89,7 +89,7 @@ public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions 
         if (schedule != null) {
             recording.replay(schedule, executions);
         } else {
-            recording.search(options.strategy(), options.settings().withWorkload(instance.workload()),
+            recording.search(options.settings().withWorkload(instance.workload()),
                     target.header().seed(), executions);
         }
     }

@@ -52,7 +52,7 @@ public record ScenarioSummary(FuzzResult result) {
         String subject = header.target() + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs()))
                 + " \u00b7 " + Quantity.of(header.nodes(), "node") + " \u00b7 "
                 + header.network().id()
-                + " \u00b7 seed " + header.seed() + " \u00b7 strategy " + result.options().strategy().id()
+                + " \u00b7 seed " + header.seed()
                 + " \u00b7 " + Quantity.of(tally.executions(), "execution")
                 + String.format(Locale.ROOT, " in %.1f s", tally.nanos() / 1e9);
         boolean passed = result.exit() == ExitCode.OK;

@@ -6,8 +6,6 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
 import java.time.Duration;
@@ -16,23 +14,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Looks up strategies, limits and faults by name. An unknown name causes a {@link UsageException}. */
+/** Looks up limits and faults by name. An unknown name causes a {@link UsageException}. */
 public final class Choices {
     private static final String ALL = "all";
     private static final String NONE = "none";
 
     private Choices() {}
-
-    /** Returns the named strategy, or the default for an empty name. Simulated time allows only the default. */
-    public static StrategyFactory strategy(String name, Timing timing) {
-        List<String> known = Strategies.all().stream().map(StrategyFactory::id).toList();
-        int index = name.isEmpty() ? 0 : known.indexOf(Nearest.checked("strategy", name, known));
-        if (index > 0 && timing.simulated()) {
-            throw new UsageException("the strategy '" + name + "' has no effect in simulated time, where latencies"
-                    + " decide message order; use the timing 'asynchronous', or the strategy '" + known.get(0) + "'");
-        }
-        return Strategies.all().get(index);
-    }
 
     /**
      * Returns the limits of an execution. User-specified limits override the target's delivery and time limits, but not

@@ -13,7 +13,7 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.secret.SecretOptions;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.strategy.Moves;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.runner.ResolvedTarget;
@@ -21,6 +21,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.minimize.Minimization;
 import dev.heddle.runner.pipeline.FuzzRun;
 import dev.heddle.runner.search.Distribution;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +131,7 @@ public record SearchSettings(SettingValues values) {
     public FuzzRun.Plan plan(ResolvedTarget resolved, Distribution distribution) {
         SearchOptions search = search(resolved);
         Minimization.Terms minimizing = new Minimization.Terms(
-                FreshExecutions.of(search.strategy(), search.settings(), search.run().limits()),
+                FreshExecutions.of(search.settings(), search.run().limits()),
                 new MinimizerOptions(1, Faults.moves(search.settings().faults(), search.settings().weights()), true,
                         values.limit(Settings.MINIMIZE_TIME)));
         return new FuzzRun.Plan(search, values.get(Settings.NO_MINIMIZE) ? null : minimizing,
@@ -142,7 +143,7 @@ public record SearchSettings(SettingValues values) {
         Header header = resolved.header();
         return new SearchOptions(header, Set.copyOf(resolved.invariants()),
                 RunOptions.of(header).withLimits(limits(resolved.target(), header.timing())),
-                Choices.strategy(values.get(Settings.STRATEGY), header.timing()), events(resolved.target(), header),
+                events(resolved.target(), header),
                 values.limit(Settings.EXECUTIONS), values.limit(Settings.TIME), values.jobs(),
                 values.get(Settings.KEEP_GOING));
     }
@@ -164,14 +165,15 @@ public record SearchSettings(SettingValues values) {
             if (weight > 0) {
                 requireFaultOn(move, faults, header.network());
             }
-            if (header.timing().simulated() && Strategies.isOrder(move)) {
+            if (header.timing().simulated() && Moves.isOrder(move)) {
                 throw new UsageException(noEffect(move) + " in simulated time, where everything happens when it is"
                         + " due; remove it, or use the timing 'asynchronous'");
             }
             weights.put(move, weight);
         });
         return Settings.EVENTS.apply(values, new FuzzSettings(
-                target.workload(), target.clients(), target.preferences().commands(), faults, weights));
+                target.workload(), target.clients(), target.preferences().commands(), faults, weights,
+                values.find(Settings.ROLLOUT_GAP).map(Duration::ofNanos).orElse(FuzzSettings.ROLLOUT_GAP)));
     }
 
     /** Rejects a weight for a disabled fault. */

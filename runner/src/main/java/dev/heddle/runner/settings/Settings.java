@@ -112,9 +112,8 @@ public final class Settings {
             "The number of rounds of commands, faults and recovery in an execution. Default: the scenario's.",
             LIMITS.bind(Limits::withRounds));
 
-    public static final Setting<String> STRATEGY = add("strategy", new Role(SCENARIOS, EXECUTION),
-            of("NAME", text -> text).withDefault("random"),
-            "The strategy that orders messages in asynchronous time.");
+    public static final Setting<Long> ROLLOUT_GAP = add("rolloutGap", new Role(SCENARIOS, EXECUTION), DURATION,
+            "The minimum time for which all nodes serve before a rollout replaces the next one. Default: 20s.");
 
     public static final Setting<List<String>> INVARIANTS = add("invariants", new Role(SCENARIOS, CHECKS),
             names("ID", REPEATED),

@@ -76,8 +76,7 @@ final class ClassSearch {
     private volatile ClassProgress classProgress = new ClassProgress(0, 0, 0, 0, 0, 0, false);
     /** The tests that the next execution is expected to run. */
     private volatile TestSelection upcoming;
-    /** The variables accessed by multiple threads under the default schedule. */
-    private volatile Set<String> shared = Set.of();
+    private volatile ClassSurvey survey = ClassSurvey.NONE;
     private volatile String focus = "";
 
     /**
@@ -135,13 +134,13 @@ final class ClassSearch {
     private Trial search(TestExecutor own, TestSelection tests, int number) {
         return options.plan().executions() == 1
                 ? own.replay(fixed(tests), "")
-                : own.search(fixed(tests), focus, new NumberedExecution(options.plan().seed(), number), shared);
+                : own.search(fixed(tests), focus, new NumberedExecution(options.plan().seed(), number), survey);
     }
 
     private void begin() {
         options.kept().forEach(this::replayIfSelected);
         Trial first = options.plan().executions() == 0 ? null : execute(0, null);
-        shared = first == null ? shared : first.shared();
+        survey = first == null ? survey : first.survey();
         if (first != null && first.progress().isComplete() && first.progress().threads().isEmpty()
                 && obstacles(first).isEmpty()) {
             // A thread has hung after the tests. It would take seconds to notice that again in each schedule.
@@ -247,12 +246,12 @@ final class ClassSearch {
      * because that schedule no longer matches once source lines have moved.
      */
     private void confirmFix(String test, TestSelection tests) {
-        Set<String> variables = Set.of();
+        ClassSurvey own = ClassSurvey.NONE;
         for (int i = 0; i < InterleavingPlan.EXECUTIONS && tally(test).failing == null && !stopped.getAsBoolean();
                 i++) {
             Trial trial =
-                    executor.search(fixed(tests), test, new NumberedExecution(options.plan().seed(), i), variables);
-            variables = i == 0 ? trial.shared() : variables;
+                    executor.search(fixed(tests), test, new NumberedExecution(options.plan().seed(), i), own);
+            own = trial.survey();
             if (trial.failed(test)) {
                 tally(test).addKept(test, trial);
             }

@@ -123,9 +123,11 @@ final class TestCounterexample implements Counterexample {
     private Examples search(TestSelection selection, int executions, Examples known) {
         Interleaving fixed = Interleaving.fixed(selection, examples.failing.interleaving().beginsAt());
         Examples found = known;
+        ClassSurvey survey = ClassSurvey.NONE;
         for (int i = 0; i < executions && !found.isComplete(); i++) {
             NumberedExecution execution = new NumberedExecution(plan.seed(), i);
-            Trial trial = executor.search(fixed, test, execution, examples.failing.shared());
+            Trial trial = executor.search(fixed, test, execution, survey);
+            survey = trial.survey();
             found = new Examples(found.failing == null && failsAlike(trial) ? trial : found.failing,
                     found.passing == null && trial.passed(test) ? trial : found.passing);
         }

@@ -2,7 +2,6 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.delivery.History;
 import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.failure.HookError;
@@ -23,9 +22,10 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.RandomDeviations;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.strategy.Surveys;
+import dev.heddle.harness.strategy.ThreadSearch;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
@@ -43,6 +43,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /**
  * Runs test executions sequentially. It aborts an execution that exceeds a limit or is stopped, and then
@@ -55,8 +57,6 @@ final class TestExecutor implements AutoCloseable {
             "make sure the loop terminates; if the test just needs more time, start the JVM with -D"
                     + Watchdog.PROPERTY + "=60s";
 
-    /** The depths that the executions of a search take in turn. */
-    private static final List<Depth> DEPTHS = List.of(Depth.JDK, Depth.APPLICATION, Depth.APPLICATION, Depth.LIBRARIES);
 
     private static final double HURRIED = 1.0 / 3;
 
@@ -93,23 +93,25 @@ final class TestExecutor implements AutoCloseable {
      *
      * @param fixed the default schedule of the tests
      * @param focus the test after which the execution ends; empty to run all
-     * @param shared the variables to target with preemptions. An executor does not learn them from its own earlier
-     *     executions, because a schedule would then depend on the worker that runs it.
+     * @param survey the {@linkplain Trial#survey survey} from execution 0
      */
-    Trial search(Interleaving fixed, String focus, NumberedExecution execution, Set<String> shared) {
+    Trial search(Interleaving fixed, String focus, NumberedExecution execution, ClassSurvey survey) {
+        Opened own = open(fixed, focus);
+        IntSupplier runningTest = () -> own.program.progress().count();
+        Set<String> shared = own.coordinator.world().preemptions().sharedVariables();
         if (execution.number() == 0) {
-            // Watching the accesses reveals which variables are shared.
-            return run(fixed, focus, StepListener.NONE, world -> world.deviations().watch());
+            Surveys surveys = new Surveys(List.of(), runningTest);
+            Trial trial = run(fixed, focus, StepListener.NONE, surveys::record);
+            // The code of an abandoned execution may still be running.
+            return opened == own ? trial.with(ClassSurvey.of(shared, trial.tests(), surveys)) : trial;
         }
         Interleaving interleaving = fixed.withSeed(NodeRandom.seedOfExecution(execution.seed(), execution.number()));
-        long seed = execution.rng().nextLong();
-        TestProgram program = open(interleaving, focus).program;
         return run(interleaving, focus, StepListener.NONE, world -> {
-            world.preemptions().sharedVariables().addAll(shared);
-            world.preemptions().depth(DEPTHS.get((int) (execution.number() % DEPTHS.size())));
+            shared.addAll(survey.shared());
             world.deviations().allowSpuriousWakeups(spuriousWakeups);
-            world.deviations().search(new RandomDeviations(world, seed, program.progress()::count));
-        });
+            return ThreadSearch.start(world, execution.profile(0), execution.rng().nextLong(),
+                    new Surveys(survey.of(fixed.selection()), runningTest));
+        }).with(survey);
     }
 
     /**
@@ -119,7 +121,7 @@ final class TestExecutor implements AutoCloseable {
     Optional<Trial> passesQuickly(Interleaving fixed, String test, NumberedExecution execution) {
         hurried = true;
         try {
-            return Optional.of(search(fixed, "", execution, Set.of()))
+            return Optional.of(search(fixed, "", execution, ClassSurvey.NONE))
                     .filter(trial -> trial.passed(test) && trial.steps() < TestProgram.MAX_STEPS * HURRIED);
         } finally {
             hurried = false;
@@ -132,7 +134,7 @@ final class TestExecutor implements AutoCloseable {
     }
 
     Trial replay(Interleaving interleaving, String focus, StepListener listener) {
-        return run(interleaving, focus, listener, world -> {});
+        return run(interleaving, focus, listener, world -> () -> {});
     }
 
     /** Replays an execution and records its steps. */
@@ -180,8 +182,9 @@ final class TestExecutor implements AutoCloseable {
     /** An execution with its steps. */
     record Recorded(Trial trial, ExecutionRecord record) {}
 
-    /** @param afterBoot called when the process exists, but has not run yet */
-    private Trial run(Interleaving interleaving, String focus, StepListener listener, Consumer<World> afterBoot) {
+    /** @param afterBoot called when the process exists, but has not run yet; returns the action before each step */
+    private Trial run(Interleaving interleaving, String focus, StepListener listener,
+            Function<World, Runnable> afterBoot) {
         if (tooLate.getAsBoolean()) {
             throw new CancellationException();
         }
@@ -192,16 +195,18 @@ final class TestExecutor implements AutoCloseable {
         long stepsBefore = history.steps();
         ScheduleReplay replay = ScheduleReplay.lenient(interleaving.events());
         long[] sequence = {0};
+        Runnable[] beforeStep = {() -> {}};
         Strategy strategy = world -> {
             if (history.current() instanceof Pending last && history.steps() > stepsBefore) {
                 sequence[0] = 31 * sequence[0] + Objects.hashCode(last.id());
             }
             if (history.steps() == stepsBefore + 1) {
-                afterBoot.accept(world);
+                beforeStep[0] = afterBoot.apply(world);
                 if (!listener.recordsLog()) {
                     history.forget();
                 }
             }
+            beforeStep[0].run();
             return replay.choose(world);
         };
         // An execution that is abandoned before it starts must not show the previous execution's results.
@@ -217,8 +222,7 @@ final class TestExecutor implements AutoCloseable {
                 history.steps() - stepsBefore,
                 31 * sequence[0] + chosen.stream().filter(event -> event instanceof Preempt
                         || event instanceof SpuriousWakeup).toList().hashCode(),
-                // The code of an abandoned execution may still be running.
-                opened == own ? Set.copyOf(coordinator.world().preemptions().sharedVariables()) : Set.of(),
+                ClassSurvey.NONE,
                 opened == own ? coordinator.world().preemptions().unreached() : null);
     }
 

@@ -9,7 +9,6 @@ import dev.heddle.harness.suite.TestResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * One execution of a set of tests, with its results.
@@ -17,13 +16,17 @@ import java.util.Set;
  * @param failures the failures by test name, followed by the thread problems by {@link TestCheck} name
  * @param steps the number of steps that the execution took
  * @param fingerprint a hash of the step sequence and the preemption locations
- * @param shared the variables that several threads are known to access
+ * @param survey the survey that a search execution made or used
  * @param unreached a scheduled preemption whose location was never reached, or null
  */
 record Trial(
         Interleaving interleaving, TestProgress progress, Map<String, TestFailure> failures, long steps,
         long fingerprint,
-        Set<String> shared, Preempt unreached) {
+        ClassSurvey survey, Preempt unreached) {
+
+    Trial with(ClassSurvey other) {
+        return new Trial(interleaving, progress, failures, steps, fingerprint, other, unreached);
+    }
     /** Returns true if a test passed. The fixture passes unless it reports a failure. */
     boolean passed(String test) {
         TestCheck check = TestCheck.named(test);

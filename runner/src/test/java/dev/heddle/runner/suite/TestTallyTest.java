@@ -13,7 +13,6 @@ import dev.heddle.harness.suite.TestResult.Status;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TestTallyTest {
@@ -35,7 +34,7 @@ class TestTallyTest {
             }
         }
         progress.ended(true);
-        return new Trial(null, progress, failures, 0, 0, Set.of(), null);
+        return new Trial(null, progress, failures, 0, 0, ClassSurvey.NONE, null);
     }
 
     private static Trial trial(Status status) {
@@ -114,7 +113,7 @@ class TestTallyTest {
     void theFixturePassesOnlyIfAllTestsHaveRun() {
         assertTrue(trial(Status.PASSED).passed(TestProgress.FIXTURE));
         assertFalse(trial(Status.PASSED).passed("unknown"));
-        assertFalse(new Trial(null, new TestProgress(() -> 0), Map.of(), 0, 0, Set.of(), null)
+        assertFalse(new Trial(null, new TestProgress(() -> 0), Map.of(), 0, 0, ClassSurvey.NONE, null)
                 .passed(TestProgress.FIXTURE));
     }
 
@@ -122,7 +121,7 @@ class TestTallyTest {
     void twoFailuresAreAlikeIfTheyHaveTheSameTypeAndPlace() {
         Trial failing = trial(Status.FAILED);
         Trial other = new Trial(
-                null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0, Set.of(), null);
+                null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0, ClassSurvey.NONE, null);
 
         assertTrue(trial(Status.FAILED).failedAs(failing, TEST));
         assertFalse(other.failedAs(failing, TEST));

@@ -164,13 +164,13 @@ class WholeBuildTest {
     void anOrderDoesNotDependOnTheEarlierOrdersOfItsWorker() {
         Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "SharedFields"), null);
         try (TestExecutor worker = new TestExecutor(TestClasses.of(getClass()), () -> false)) {
-            assertTrue(worker.search(fixed, "", new NumberedExecution(1, 0), Set.of()).shared()
+            assertTrue(worker.search(fixed, "", new NumberedExecution(1, 0), ClassSurvey.NONE).survey().shared()
                     .contains("dev/heddle/awkward/SharedFields.left"));
             for (int number = 1; number <= 10; number++) {
                 NumberedExecution execution = new NumberedExecution(1, number);
-                Interleaving afterSameClass = worker.search(fixed, "", execution, Set.of()).interleaving();
+                Interleaving afterSameClass = worker.search(fixed, "", execution, ClassSurvey.NONE).interleaving();
                 worker.replay(Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed"), null), "");
-                assertEquals(afterSameClass, worker.search(fixed, "", execution, Set.of()).interleaving());
+                assertEquals(afterSameClass, worker.search(fixed, "", execution, ClassSurvey.NONE).interleaving());
             }
         }
     }

@@ -3,7 +3,6 @@ package dev.heddle.system.process;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.host.AppVersion;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.strategy.Rollout;
 import dev.heddle.harness.world.World;
 import dev.heddle.system.definition.Definition;
 
@@ -15,8 +14,6 @@ record UpgradeRemarks(World world, Definition scenario) {
     private static final String NO_COMMAND = "no command was sent while both versions ran";
     private static final String ONLY_LOGGED =
             "messages that the other version cannot deserialize (real remoting only logs and drops them)";
-    private static final String FAST =
-            "rollouts that replace the next node after less than " + Rollout.MIN_GAP_SECONDS + " s";
 
     void started(Node node) {
         if (node.version() != AppVersion.ONLY) {
@@ -24,7 +21,6 @@ record UpgradeRemarks(World world, Definition scenario) {
         }
         if (node.version() == AppVersion.NEW) {
             recordStage(!runs(AppVersion.OLD), NOT_COMPLETED);
-            recordStage(false, FAST);
             recordStage(!scenario.spec.realRemoting, ONLY_LOGGED);
             if (scenario.commands() != null && runs(AppVersion.OLD)) {
                 recordStage(false, NO_COMMAND);

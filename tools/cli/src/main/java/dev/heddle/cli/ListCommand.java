@@ -7,8 +7,7 @@ import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.run.TargetFactory.Bug;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.harness.strategy.StrategyFactory;
+import dev.heddle.harness.strategy.Moves;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
@@ -22,8 +21,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code heddle list}: lists targets, strategies and faults. */
-@Command(name = "list", description = "List targets (with bugs, options and invariants), strategies and faults.")
+/** {@code heddle list}: lists targets and faults. */
+@Command(name = "list", description = "List targets (with bugs, options and invariants) and faults.")
 final class ListCommand extends Subcommand {
     @Parameters(
             paramLabel = "TARGET",
@@ -83,17 +82,11 @@ final class ListCommand extends Subcommand {
         List<Entry> entries = (targets.isEmpty() ? environment().catalog().names() : targets)
                 .stream().map(this::entry).toList();
         entries.forEach(entry -> entry.lines().forEach(output()::line));
-        for (StrategyFactory strategy : Strategies.all()) {
-            output().line("strategy " + strategy.id() + ": " + strategy.summary());
-        }
-        output().line("weights: " + String.join(", ", Strategies.moves()));
+        output().line("weights: " + String.join(", ", Moves.names()));
         output().line("faults: " + String.join(", ", Faults.ids(Faults.ALL)));
         output().result(new Json()
                 .put("targets", entries)
-                .put("strategies", Strategies.all().stream()
-                        .map(s -> new Json().put("name", s.id()).put("summary", s.summary()))
-                        .toList())
-                .put("weights", Strategies.moves())
+                .put("weights", Moves.names())
                 .put("faults", Faults.ids(Faults.ALL)));
         return ExitCode.OK;
     }

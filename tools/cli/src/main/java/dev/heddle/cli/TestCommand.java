@@ -3,6 +3,8 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.strategy.Profile;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.LoadingException;
@@ -172,6 +174,11 @@ final class TestCommand extends Subcommand {
         @Override
         public void known(TestVerdict verdict) {
             Stream.of(verdict.news(), verdict.warningLines()).filter(lines -> !lines.isEmpty()).forEach(output()::news);
+            Long first = verdict.executions().firstFailed();
+            if (verdict.isFailure() && first != null && first > 0) {
+                Profile profile = new NumberedExecution(settings().seed(), first).profile(0);
+                output().line("  search profile: " + profile.forTest());
+            }
         }
 
         @Override

@@ -76,7 +76,6 @@ class FuzzCommandTest {
                 () -> assertEquals("toy", json.get("target")),
                 () -> assertEquals(List.of("greedy-45"), json.get("bugs")),
                 () -> assertEquals(7L, json.get("seed")),
-                () -> assertEquals("random", json.get("strategy")),
                 () -> assertEquals("fair-share", ((Map<?, ?>) json.get("violation")).get("invariant")),
                 () -> assertEquals(schedule.toString(), found.get("schedule")),
                 () -> assertEquals(true, found.get("verified")),

@@ -10,7 +10,7 @@ import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Strategies;
+import dev.heddle.harness.strategy.RandomStrategy;
 import dev.heddle.harness.strategy.Strategy;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -59,7 +59,7 @@ class GrowthTest {
     private static void run(Coordinator coordinator, Target target, int from, int to) {
         FuzzSettings settings = new FuzzSettings(target.workload(), target.clients(), -1, target.faults(), Map.of());
         for (int i = from; i < to; i++) {
-            Strategy strategy = Strategies.all().get(0).create(settings, Rng.ofExecution(1, i));
+            Strategy strategy = new RandomStrategy(settings, Rng.ofExecution(1, i));
             coordinator.run(i, strategy, StepListener.NONE);
         }
     }

@@ -34,7 +34,6 @@ class ListCommandTest {
                 "faults: " + String.join(", ", Faults.ids(Faults.ALL)))) {
             assertTrue(run.out().lines().anyMatch(line::equals), line + " is missing in " + run.out());
         }
-        assertTrue(run.out().contains("\nstrategy random: "), run.out());
     }
 
     @Test
@@ -80,6 +79,5 @@ class ListCommandTest {
                 List.of("fair-share", "sane", "no-changed-message", "no-uncaught-exception", "no-deadlock",
                         "no-data-race"),
                 toy.get("invariants"));
-        assertEquals("random", ((Map<?, ?>) ((List<?>) json.get("strategies")).get(0)).get("name"));
     }
 }

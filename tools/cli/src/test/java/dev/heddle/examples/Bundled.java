@@ -28,7 +28,6 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.loading.BundledJars;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.minimizer.Execution;
@@ -218,7 +217,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
                 target.workload(), target.clients(), wants.commands(), faults(target),
                 weights(target));
         return new Search(() -> target(h.nodes()), new SearchOptions(
-                own, ids(target), options(own), Strategies.all().get(0), settings, executions,
+                own, ids(target), options(own), settings, executions,
                 Long.MAX_VALUE, 1, false))
                 .run(() -> {});
     }

@@ -91,7 +91,7 @@ class JoinedSearchTest {
 
     private static SearchOptions options(boolean keepGoing) {
         RunOptions run = RunOptions.on(NetworkKind.FIFO).withLimits(Limits.ofTime(Duration.ofMinutes(1)));
-        return new SearchOptions(null, Set.of(), run, null, null, 50_000, Long.MAX_VALUE, 1, keepGoing);
+        return new SearchOptions(null, Set.of(), run, null, 50_000, Long.MAX_VALUE, 1, keepGoing);
     }
 
     private static FailingExecution find(long execution) {

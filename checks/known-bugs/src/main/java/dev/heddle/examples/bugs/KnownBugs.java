@@ -15,8 +15,6 @@ import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
-import dev.heddle.harness.strategy.StrategyFactory;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.ScenarioTargets;
@@ -74,7 +72,6 @@ public final class KnownBugs {
         Target target = targets(scenario, version).create(1, NetworkKind.FIFO, List.of(), new TreeMap<>(options));
         FuzzSettings settings = new FuzzSettings(
                 target.workload(), target.clients(), -1, target.faults(), target.preferences().weights());
-        StrategyFactory strategies = Strategies.all().get(0);
         RunOptions run = RunOptions.on(NetworkKind.FIFO).withTiming(target.preferences().timing())
                 .withLimits(target.preferences().limits());
         boolean byException = KnownBug.SHOWN_BY_EXCEPTION.contains(scenario);
@@ -83,7 +80,7 @@ public final class KnownBugs {
         try (Coordinator coordinator = new Coordinator(target, invariants, run)) {
             for (int i = 0; i < EXECUTIONS; i++) {
                 NumberedExecution execution = new NumberedExecution(SEED, i);
-                Outcome outcome = execution.run(coordinator, strategies, settings, StepListener.NONE);
+                Outcome outcome = execution.run(coordinator, settings, StepListener.NONE);
                 if (outcome instanceof Outcome.Violated) {
                     return "found in execution " + i;
                 } else if (!(outcome instanceof Outcome.Passed)) {

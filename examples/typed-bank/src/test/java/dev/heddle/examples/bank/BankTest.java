@@ -22,7 +22,6 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.Strategies;
 import dev.heddle.invariants.linearizability.Linearizability;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.minimizer.Minimizer;
@@ -83,7 +82,7 @@ class BankTest {
         FuzzSettings settings =
                 new FuzzSettings(sample.workload(), sample.clients(), -1, sample.faults(), Map.of());
         return new Search(() -> target(4, bugs), new SearchOptions(header, Set.of(Linearizability.ID),
-                RunOptions.of(header), Strategies.all().get(0), settings, executions,
+                RunOptions.of(header), settings, executions,
                 Long.MAX_VALUE, 1, false))
                 .run(() -> {});
     }

@@ -28,7 +28,6 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("target", result.options().header().target())
                 .put("bugs", result.options().header().bugs())
                 .put("seed", result.options().header().seed())
-                .put("strategy", result.options().strategy().id())
                 .put("executions", tally().executions())
                 .put("deliveries", tally().deliveries())
                 .put("seconds", Json.rounded(seconds()))
@@ -123,6 +122,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             }
         } else {
             lines.add(effort());
+            result.primary().filter(failing -> failing.violation() != null)
+                    .ifPresent(failing -> lines.add("search profile: " + result.options().profileOf(failing.original())));
         }
         lines.addAll(result.reach());
         result.failures().stream().filter(failing -> failing.minimized() != null)
@@ -250,11 +251,12 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return failing.minimized() == null ? null : new MinimizeReport(failing.minimized()).json();
     }
 
-    private static Json found(ScenarioFailure failing, Json object) {
+    private Json found(ScenarioFailure failing, Json object) {
         return object
                 .put("execution", failing.original().execution())
                 .put("deliveries", failing.original().schedule().deliveries())
                 .put("externals", failing.original().schedule().externals())
+                .put("profile", result.options().profileOf(failing.original()))
                 .put("length", failing.original().schedule().length())
                 .put("schedule", failing.schedule())
                 .put("verified", failing.verification().confirmed());

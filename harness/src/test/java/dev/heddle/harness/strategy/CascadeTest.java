@@ -1,6 +1,7 @@
 package dev.heddle.harness.strategy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.event.Action;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FewFaultsTest {
+class CascadeTest {
     private static final Duration REACTION = Duration.ofSeconds(30);
     private static final Limits LIMITS = Limits.ofTime(Duration.ofSeconds(90));
 
@@ -35,14 +35,15 @@ class FewFaultsTest {
         return new FuzzSettings(Workload.NONE, 0, 0, Set.of(faults), weights);
     }
 
-    /** Returns the faults and repairs of each of 300 executions that has few faults. */
+    /** Returns the faults and repairs of each of 300 executions that has a cascade. */
     private static List<List<Event>> executions(FuzzSettings settings, Limits limits) {
-        return IntStream.range(0, 300).mapToObj(seed -> FewFaults.draw(settings, REACTION, limits, new Rng(seed)))
-                .flatMap(Optional::stream).map(few -> {
+        return IntStream.range(0, 300).filter(seed -> Profile.draw(0, new Rng(seed)).cascade() > 0)
+                .mapToObj(seed -> {
                     Bench bench = new Bench(5, NetworkKind.FIFO, Timing.SIMULATED);
                     bench.boot();
                     bench.world.readiness().set(true);
-                    Strategy strategy = few.addedTo(world -> null);
+                    Strategy strategy = new Round(settings, new Round.Bounds(limits, REACTION, 0, 0),
+                            Profile.draw(0, new Rng(seed)), new Rng(~seed));
                     List<Event> events = new ArrayList<>();
                     for (Action next = strategy.choose(bench.world); next != null;
                             next = strategy.choose(bench.world)) {
@@ -91,16 +92,12 @@ class FewFaultsTest {
 
     @Test
     void theUsersWeightOfASeriousFaultDecidesAlone() {
-        assertEquals(List.of(), executions(settings(Map.of("recover", 1.0), Crash.KIND), LIMITS));
+        assertFalse(Cascade.isPossible(settings(Map.of("recover", 1.0), Crash.KIND)));
     }
 
     @Test
     void theOtherStrategyKeepsTheMinorFaults() {
         FuzzSettings settings = settings(Map.of(), Crash.KIND, Reset.KIND);
-        FewFaults few = IntStream.range(0, 20)
-                .mapToObj(seed -> FewFaults.draw(settings, REACTION, LIMITS, new Rng(seed)))
-                .flatMap(Optional::stream).findFirst().orElseThrow();
-
-        assertEquals(Set.of(Reset.KIND), few.rest().faults());
+        assertEquals(Set.of(Reset.KIND), Cascade.withMinorFaults(settings).faults());
     }
 }

@@ -1,0 +1,36 @@
+package dev.heddle.harness.scheduler;
+
+/** A step that is ready, or an operation that running code is about to perform. Compared by identity. */
+public final class ChoicePoint {
+    private final String thread;
+    private final Site site;
+    private final Object target;
+
+    /** The priority that a scheduler has assigned, or 0. */
+    double priority;
+
+    /**
+     * @param thread the name of the sequence that the point belongs to: a thread, an actor or a channel
+     * @param target the object that is accessed or receives a message; null if there is none, as for a static field
+     */
+    public ChoicePoint(String thread, Site site, Object target) {
+        this.thread = thread;
+        this.site = site;
+        this.target = target;
+    }
+
+    public String thread() {
+        return thread;
+    }
+
+    public Site site() {
+        return site;
+    }
+
+    /** Returns true if the order of two points can matter: they access the same variable, and one of them writes. */
+    boolean racesWith(ChoicePoint other) {
+        return target == other.target && (site.writes() || other.site.writes())
+                && (site.variable().equals(other.site.variable()) || site.variable().equals(Site.ANY_FIELD)
+                        || other.site.variable().equals(Site.ANY_FIELD));
+    }
+}

@@ -1,0 +1,15 @@
+package dev.heddle.harness.scheduler;
+
+/** The operations at which an execution may switch threads. Fewer of them make each interleaving more likely. */
+public enum Granularity {
+    /** The application's locks, atomics, volatile fields and sends. They suffice if there is no data race. */
+    SYNCHRONIZATION,
+    /** Also its plain accesses to shared memory. */
+    MEMORY,
+    /** The synchronization in the application and in the code that it calls. */
+    LIBRARIES;
+
+    public boolean includes(Site site) {
+        return site.granularity() == SYNCHRONIZATION || site.granularity() == this;
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Published algorithms that choose which thread, actor or channel runs next. They know nothing about the world.
+ *
+ * <p>To add one, implement {@link dev.heddle.harness.scheduler.Scheduler} and list it in {@link
+ * dev.heddle.harness.scheduler.Turn}.
+ */
+package dev.heddle.harness.scheduler;

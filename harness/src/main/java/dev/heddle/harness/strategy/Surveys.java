@@ -1,0 +1,67 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Depth;
+import dev.heddle.harness.scheduler.ChoicePoint;
+import dev.heddle.harness.scheduler.Survey;
+import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.world.Preemptions;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntSupplier;
+
+/** The surveys of tests that run one after the other. */
+public final class Surveys {
+    private final List<Survey> byTest;
+    private final IntSupplier runningTest;
+
+    /**
+     * @param known the surveys from an earlier execution, in the order of the tests
+     * @param runningTest returns the number of tests that have finished
+     */
+    public Surveys(List<Survey> known, IntSupplier runningTest) {
+        byTest = new ArrayList<>(known);
+        this.runningTest = runningTest;
+    }
+
+    /** Surveys an execution, starting before any code runs. Returns the action to run before each step. */
+    public Runnable record(World world) {
+        world.preemptions().depth(Depth.LIBRARIES);
+        world.preemptions().search((operation, canStop) -> {
+            if (operation.sharing() != Preemptions.Sharing.NONE) {
+                current().addSharedVariable(operation.site().variable(),
+                        operation.sharing() == Preemptions.Sharing.CONFLICTING);
+            }
+            // Skip the test's own set-up and assertions, during which nothing else can run.
+            if (!TestProgram.isTestThread(operation.owner().name()) || world.model().hasWorkSoon()) {
+                current().addOperation(choicePoint(operation, world));
+            }
+            return false;
+        });
+        return () -> current().addStep();
+    }
+
+    /** Returns the survey of the test with the given 0-based position, which is empty if nothing is known. */
+    public Survey of(int test) {
+        while (byTest.size() <= test) {
+            byTest.add(new Survey());
+        }
+        return byTest.get(test);
+    }
+
+    int runningTest() {
+        return runningTest.getAsInt();
+    }
+
+    Survey current() {
+        return of(runningTest());
+    }
+
+    static ChoicePoint choicePoint(Preemptions.Reached operation, World world) {
+        Pending handled = world.port().handled();
+        boolean own = handled != null && handled.receiver() == operation.owner();
+        return new ChoicePoint(own ? handled.sequence() : operation.owner().name(), operation.site(),
+                operation.target());
+    }
+}

@@ -1,0 +1,34 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.scheduler.Survey;
+import dev.heddle.harness.strategy.Surveys;
+import dev.heddle.harness.suite.TestSelection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The knowledge that the search takes from a class's default schedule. It takes none from other executions, because a
+ * schedule would then depend on the worker that runs it.
+ *
+ * @param shared the variables that several threads access
+ * @param byTest the surveys in the order of the tests
+ * @param afterTests the survey of the code that runs after the last test
+ */
+record ClassSurvey(Set<String> shared, Map<String, Survey> byTest, Survey afterTests) {
+    static final ClassSurvey NONE = new ClassSurvey(Set.of(), Map.of(), new Survey());
+
+    static ClassSurvey of(Set<String> shared, List<String> tests, Surveys surveys) {
+        Map<String, Survey> byTest = new LinkedHashMap<>();
+        tests.forEach(test -> byTest.put(test, surveys.of(byTest.size())));
+        return new ClassSurvey(Set.copyOf(shared), byTest, surveys.of(tests.size()));
+    }
+
+    /** Returns the surveys for an execution that runs only the selected tests. */
+    List<Survey> of(TestSelection selection) {
+        return Stream.concat(byTest.keySet().stream().filter(selection::includes).map(byTest::get),
+                Stream.of(afterTests)).toList();
+    }
+}
