@@ -121,7 +121,10 @@ public final class SimulatedTime extends TimeModel {
      */
     public List<Pending> enabledBy(long nanos) {
         List<Pending> steps = new ArrayList<>();
-        isAnyDue(nanos, step -> !steps.add(step));
+        isAnyDue(nanos, step -> {
+            steps.add(step);
+            return false;
+        });
         steps.sort(Comparator.<Pending>comparingLong(step -> step.dueNanos).thenComparingLong(Pending::serial));
         long deadlineNanos = Long.MAX_VALUE;
         int count = 0;

@@ -8,8 +8,8 @@ import java.util.Set;
  * Delays at near misses, as in TSVD (Li et al., SOSP 2019). Some sites are traps: every thread that reaches one waits
  * there while any other thread can run.
  *
- * <p>Guarantee: with a single trap, each racing access that another thread can reach during the wait overtakes the
- * trapped access. This holds for any number of threads, and for every iteration of a loop.
+ * <p>Guarantee: with a single trap, the first racing access that another thread can reach during the wait overtakes
+ * the trapped access. This holds for any number of threads, and for every iteration of a loop.
  */
 final class Tsvd implements Scheduler {
     private final Set<Site> traps;

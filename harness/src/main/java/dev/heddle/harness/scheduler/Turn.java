@@ -20,9 +20,13 @@ public record Turn(Algorithm algorithm, long number, int maxDepth, int trapGroup
         PCT, POS, SURW, TSVD
     }
 
-    /** Returns this turn's granularity, unless only plain accesses have near misses. */
+    public Granularity plannedGranularity() {
+        return GRANULARITIES.get((int) (number % GRANULARITIES.size()));
+    }
+
+    /** Returns the planned granularity, unless only plain accesses have near misses. */
     public Granularity granularity(Survey survey) {
-        return usable(GRANULARITIES.get((int) (number % GRANULARITIES.size())), survey);
+        return usable(plannedGranularity(), survey);
     }
 
     private static Granularity usable(Granularity granularity, Survey survey) {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.strategy;
 
+import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Intervention;
@@ -58,9 +59,11 @@ final class Agenda {
         return group.isEmpty() && world.nowNanos() < world.time().nextNanos();
     }
 
-    /** Plans an action just before the next step; see {@link #hasRoom}. */
-    void addBeforeNextStep(Action action) {
-        add(SimulatedTime.roundest(world.nowNanos(), world.time().nextNanos()), () -> List.of(action));
+    /** Plans actions just before the next step, unless an earlier action displaces that step; see {@link #hasRoom}. */
+    void addBeforeNextStep(Supplier<List<? extends Action>> actions) {
+        Pending step = world.time().next();
+        add(SimulatedTime.roundest(world.nowNanos(), world.time().nextNanos()),
+                () -> world.time().next() == step ? actions.get() : List.of());
     }
 
     /** Returns the planned action or the step that is due first, or null if there is neither. */

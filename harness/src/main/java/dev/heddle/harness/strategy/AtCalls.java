@@ -63,19 +63,27 @@ final class AtCalls implements PerturbationSource {
             return;
         }
         previous = next;
-        ExternalAction fault = !down && strikes(next) ? fault(next, world) : null;
-        if (fault != null) {
-            agenda.addBeforeNextStep(fault);
-            disturbed.add(next);
-            rate *= Profile.DECAY;
-            down = fault.repair() != null;
-            if (down && settings.restarts()) {
-                agenda.add(Agenda.later(world.time().nextNanos(), Profile.MOMENT_NANOS.next(rng)), () -> {
-                    down = false;
-                    return List.of(fault.repair());
-                });
-            }
+        if (!down && strikes(next)) {
+            agenda.addBeforeNextStep(() -> hit(next, world, agenda));
         }
+    }
+
+    /** Returns the fault for a call, if one is possible, and plans its repair. */
+    private List<ExternalAction> hit(Pending call, World world, Agenda agenda) {
+        ExternalAction fault = fault(call, world);
+        if (fault == null) {
+            return List.of();
+        }
+        disturbed.add(call);
+        rate *= Profile.DECAY;
+        down = fault.repair() != null;
+        if (down && settings.restarts()) {
+            agenda.add(Agenda.later(world.time().nextNanos(), Profile.MOMENT_NANOS.next(rng)), () -> {
+                down = false;
+                return List.of(fault.repair());
+            });
+        }
+        return List.of(fault);
     }
 
     private boolean strikes(Pending next) {

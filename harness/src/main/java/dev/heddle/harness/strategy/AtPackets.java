@@ -41,7 +41,10 @@ final class AtPackets implements PerturbationSource {
             });
         }
         if (world.time().next() instanceof Packet packet && agenda.hasRoom()) {
-            inTurn(at(packet, world), world).forEach(agenda::addBeforeNextStep);
+            NetworkFault fault = at(packet, world);
+            if (fault != null) {
+                agenda.addBeforeNextStep(() -> inTurn(fault, world));
+            }
         }
     }
 

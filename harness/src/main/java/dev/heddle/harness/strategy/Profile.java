@@ -14,7 +14,7 @@ import java.util.Locale;
  * and varies the others over orders of magnitude (swarm testing; Groce et al., ISSTA 2012). A rate of 0 disables its
  * heuristic. The evidence for each heuristic is in docs/search.md.
  *
- * @param size the maximum number of commands, and of perturbations in a test; it doubles with each execution
+ * @param size the maximum number of commands, and of delays in a test; it doubles with each execution
  * @param turn the algorithm that orders a test's threads
  * @param stallRate the probability that a test's step is stalled
  * @param preemptionRate the probability that a scenario's code is preempted at a near miss, or that a test's wait
@@ -51,12 +51,14 @@ public record Profile(int size, Turn turn, double stallRate,
     private static final int SHALLOW_TURNS = 8;
 
     /** The total delay that a test must tolerate, and the fraction of undisturbed time that is credited back. */
-    static final long DELAY_BUDGET_NANOS = 50_000_000;
+    static final long DELAY_BUDGET_NANOS = 60_000_000;
     static final double DELAY_REFILL = 0.1;
 
-    /** The most preemptions at near misses in a round, and the factor for memory that no other thread has used. */
+    /** The most preemptions at near misses in a round. */
     static final int MAX_PREEMPTIONS = 24;
-    static final double LESS_SHARED = 0.15;
+
+    /** The factor for rates at routine points: library steps, timers, and memory that no other thread has used. */
+    static final double ROUTINE = 0.15;
 
     /** The length of a stall, and the distance between a perturbation and the event that it is aimed at. */
     static final LogUniform INSTANT_NANOS = new LogUniform(1e4, SimulatedTime.STALL_NANOS);

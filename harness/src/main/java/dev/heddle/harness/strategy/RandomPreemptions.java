@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  * The preemptions in one round of a scenario. No survey precedes the round, so near misses are detected as it runs, and
  * each preemption at a location makes the next one there less likely, as in TSVD (Li et al., SOSP 2019).
  */
-public final class RandomPreemptions implements Preemptions.Chooser {
+public final class RandomPreemptions implements Preemptions.Preemptor {
     private final World world;
     private final Rng rng;
     private final double rate;
@@ -48,7 +48,7 @@ public final class RandomPreemptions implements Preemptions.Chooser {
         afterNearMiss = nearMiss ? operation.owner() : null;
         double probability = aimed ? ratesAtNearMisses.getOrDefault(location, rate)
                 : othersLeft == 0 ? 0
-                        : rate * rate * (operation.sharing() == Preemptions.Sharing.NONE ? Profile.LESS_SHARED : 1);
+                        : rate * rate * (operation.sharing() == Preemptions.Sharing.NONE ? Profile.ROUTINE : 1);
         int occurrence = world.preemptions().countInStep(operation);
         // A loop must not use up the preemptions.
         if (!rng.chance(probability * Math.min(1, (double) Profile.MAX_BURST / occurrence))

@@ -33,8 +33,7 @@ public final class Surveys {
                 current().addSharedVariable(operation.site().variable(),
                         operation.sharing() == Preemptions.Sharing.CONFLICTING);
             }
-            // Skip the test's own set-up and assertions, during which nothing else can run.
-            if (!TestProgram.isTestThread(operation.owner().name()) || world.model().hasWorkSoon()) {
+            if (!runsAlone(operation, world)) {
                 current().addOperation(choicePoint(operation, world));
             }
             return false;
@@ -56,6 +55,11 @@ public final class Surveys {
 
     Survey current() {
         return of(runningTest());
+    }
+
+    /** Returns true for the test's own set-up and assertions, during which nothing else can run. */
+    static boolean runsAlone(Preemptions.Reached operation, World world) {
+        return TestProgram.isTestThread(operation.owner().name()) && !world.model().hasWorkSoon();
     }
 
     static ChoicePoint choicePoint(Preemptions.Reached operation, World world) {

@@ -5,6 +5,7 @@ import dev.heddle.harness.delivery.Packet;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.fault.NetworkFault;
@@ -29,7 +30,7 @@ import java.util.function.BooleanSupplier;
  * <p>The delays are typical of a busy machine. Each is at most {@link SimulatedTime#STALL_NANOS}, and their sum is
  * limited, so that they do not use up a test's timeouts. The algorithms' guarantees hold within these limits.
  */
-public final class ThreadSearch implements Deviations.Chooser, Preemptions.Chooser {
+public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preemptor {
     private final World world;
     private final Profile profile;
     private final long seed;
@@ -72,7 +73,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Choos
     }
 
     private static Depth depth(Profile profile) {
-        Granularity wanted = profile.turn().granularity(new Survey());
+        Granularity wanted = profile.turn().plannedGranularity();
         return wanted == Granularity.MEMORY ? Depth.APPLICATION
                 : profile.goesBeyondSurvey() ? Depth.JDK
                         : wanted == Granularity.LIBRARIES ? Depth.LIBRARIES : Depth.APPLICATION;
@@ -96,7 +97,8 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Choos
 
     private boolean mayDeviate() {
         followTests();
-        return skipped <= 0 && world.deviations().count() < maxDeviations;
+        return skipped <= 0 && world.deviations().count() < maxDeviations
+                && budget.allowsReordering(world.nowNanos());
     }
 
     /** Chooses the next step, and postpones the steps that are due before it. */
@@ -111,13 +113,14 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Choos
         List<ChoicePoint> points = steps.stream().map(Pending::choicePoint).toList();
         int index = points.indexOf(chosen != null ? chosen : scheduler.choose(points));
         if (index > 0) {
-            budget.spend(world.time().nextNanos(), SimulatedTime.dueNanos(steps.get(index)));
+            budget.spend(Math.max(world.nowNanos(), world.time().nextNanos() - Deviations.USUAL_WAIT_NANOS),
+                    SimulatedTime.dueNanos(steps.get(index)));
             steps.subList(0, index).forEach(step -> world.time().postpone(step, steps.get(index)));
         }
     }
 
     private List<Pending> enabledSteps(long fromNanos) {
-        boolean mayWait = looksAhead && budget.allows(fromNanos);
+        boolean mayWait = looksAhead && budget.allowsStall(fromNanos);
         return world.time().enabledBy(fromNanos + (mayWait ? SimulatedTime.STALL_NANOS : Deviations.USUAL_WAIT_NANOS));
     }
 
@@ -125,7 +128,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Choos
     public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
         String location = operation.site().location();
         int occurrence = operation.owner().count(location);
-        if (!isChoicePoint(operation) || skipped-- > 0 || !mayDeviate()) {
+        if (!isChoicePoint(operation) || Surveys.runsAlone(operation, world) || skipped-- > 0 || !mayDeviate()) {
             return false;
         }
         ChoicePoint own = Surveys.choicePoint(operation, world);
@@ -146,7 +149,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Choos
         if (!profile.goesBeyondSurvey()) {
             return operation.sharing() != Preemptions.Sharing.NONE && granularity.includes(operation.site());
         }
-        return (granularity == Granularity.MEMORY ? granularity : Granularity.LIBRARIES).includes(operation.site());
+        return granularity.includes(operation.site()) || Granularity.LIBRARIES.includes(operation.site());
     }
 
     @Override
@@ -156,9 +159,10 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Choos
             preempted = null;
             return 0;
         }
+        boolean routine = pending.isInternal() || pending instanceof Timer timer && timer.armed();
         // A container's many steps would use up the budget. Stalling the client has the same effect.
-        if (!mayDeviate() || pending.receiver().isOnServer() || !rng.chance(profile.stallRate())
-                || !budget.allows(world.nowNanos())) {
+        if (!mayDeviate() || pending.receiver().isOnServer() || !budget.allowsStall(world.nowNanos())
+                || !rng.chance(profile.stallRate() * (routine ? Profile.ROUTINE : 1))) {
             return 0;
         }
         long nanos = (long) Profile.INSTANT_NANOS.next(rng);
@@ -187,7 +191,12 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Choos
         private double spentNanos;
         private long untilNanos;
 
-        boolean allows(long nowNanos) {
+        /** Leaves room for a whole stall, and for reordering steps after it. */
+        boolean allowsStall(long nowNanos) {
+            return spentAt(nowNanos) < Profile.DELAY_BUDGET_NANOS - 2 * SimulatedTime.STALL_NANOS;
+        }
+
+        boolean allowsReordering(long nowNanos) {
             return spentAt(nowNanos) < Profile.DELAY_BUDGET_NANOS;
         }
 

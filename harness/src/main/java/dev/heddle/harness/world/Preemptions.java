@@ -33,7 +33,7 @@ public final class Preemptions {
     private final Map<Place, Integer> reached = new HashMap<>();
     private final Set<String> sharedVariables = new HashSet<>();
     private Depth depth = Depth.APPLICATION;
-    private Chooser chooser;
+    private Preemptor preemptor;
 
     /** The time of the previous step, or -1 if a search must not preempt the current step. */
     private long beforeNanos;
@@ -58,12 +58,12 @@ public final class Preemptions {
     public record Reached(Endpoint owner, Site site, Object target, Sharing sharing) {}
 
     /** The part of a search that decides on preemptions, and records them. */
-    public interface Chooser {
+    public interface Preemptor {
 
         /** Returns true if the code has to stop; see {@link Preemptions#reach}. */
         boolean preempts(Reached operation, BooleanSupplier canStop);
 
-        /** Returns false if the chooser needs no further operations. */
+        /** Returns false if the preemptor needs no further operations. */
         default boolean isActive() {
             return true;
         }
@@ -90,7 +90,7 @@ public final class Preemptions {
         planned.clear();
         plannedAt.clear();
         sharedVariables.clear();
-        chooser = null;
+        preemptor = null;
     }
 
     /**
@@ -102,8 +102,8 @@ public final class Preemptions {
     }
 
     /** Lets a search choose the preemptions from now on. */
-    public void search(Chooser decisions) {
-        chooser = decisions;
+    public void search(Preemptor decisions) {
+        preemptor = decisions;
     }
 
     public Depth depth() {
@@ -148,7 +148,7 @@ public final class Preemptions {
 
     /** Returns false if no preemption can happen, so that running code need not call {@link #reach}. */
     public boolean arePossible() {
-        return chooser != null && chooser.isActive() || !planned.isEmpty();
+        return preemptor != null && preemptor.isActive() || !planned.isEmpty();
     }
 
     /**
@@ -162,7 +162,7 @@ public final class Preemptions {
         } else if (isPlanned(operation.owner(), operation.site().location())) {
             return canStop.getAsBoolean();
         }
-        return chooser != null && beforeNanos >= 0 && chooser.preempts(operation, canStop);
+        return preemptor != null && preemptor.preempts(operation, canStop);
     }
 
     /** Counts an operation, and returns its 1-based occurrence at its location in the current step. */
@@ -172,7 +172,7 @@ public final class Preemptions {
 
     /** Records a preemption as if it had been planned before the current step. Returns false if that is impossible. */
     public boolean insertBeforeStep(Preempt preempt, BooleanSupplier canStop) {
-        Action event = world.model().between(beforeNanos, world.nowNanos(), preempt);
+        Action event = beforeNanos < 0 ? null : world.model().between(beforeNanos, world.nowNanos(), preempt);
         if (event == null || !canStop.getAsBoolean()) {
             return false;
         }

@@ -112,6 +112,35 @@ class DeviationsTest {
     }
 
     @Test
+    void aBusyActorCannotStarveAnotherBeyondTheDelayBudget() {
+        long longestNanos = 0;
+        for (long seed = 0; seed < 12; seed++) {
+            Bench bench = new Bench(2, NetworkKind.FIFO, Timing.SIMULATED);
+            bench.world.deviations().enable();
+            bench.boot();
+            Runnable beforeStep = ThreadSearch.start(
+                    bench.world, Profile.draw(seed, new Rng(seed)), seed, new Surveys(List.of(), () -> 0));
+            int[] steps = {0};
+            repeat(bench, "n1", () -> {});
+            repeat(bench, "n2", () -> steps[0]++);
+            bench.world.endStep();
+            while (steps[0] < 30) {
+                beforeStep.run();
+                bench.world.apply(bench.world.time().next());
+            }
+            longestNanos = Math.max(longestNanos, bench.world.nowNanos() - World.EPOCH_NANOS);
+        }
+        assertEquals(60e6, longestNanos, 15e6);
+    }
+
+    private static void repeat(Bench bench, String node, Runnable step) {
+        bench.world.port().submit(new ToyTask(bench.at(node), "step", () -> {
+            step.run();
+            repeat(bench, node, step);
+        }));
+    }
+
+    @Test
     void aPostponementNeedsItsLength() {
         assertThrows(IllegalArgumentException.class, () -> Faults.VOCABULARY.parse("postpone n1 a #2 by 5ms"));
     }
