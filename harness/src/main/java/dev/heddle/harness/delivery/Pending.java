@@ -164,7 +164,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** Returns this event as a scheduler sees it. */
     public final ChoicePoint choicePoint() {
         if (choicePoint == null) {
-            choicePoint = new ChoicePoint(sequence(), Site.STEP, receiver);
+            choicePoint = new ChoicePoint(sequence(), Site.STEP, this instanceof Task ? this : receiver);
         }
         return choicePoint;
     }
@@ -174,12 +174,14 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         choicePoint = operation;
     }
 
-    /** Returns the name of the channel or actor that orders this event. An actor's futures run independently of it. */
+    /** Returns the name of the channel or actor that orders this event. Each future is a sequence of its own. */
     public final String sequence() {
         if (this instanceof Message message && message.channel() != null) {
             return message.from().name() + " " + receiver.name();
         }
-        return this instanceof Task && label().equals(Task.FUTURE) ? receiver.name() + " future" : receiver.name();
+        return this instanceof Task && label().equals(Task.FUTURE) && id != null
+                ? receiver.name() + " future " + id.occurrence()
+                : receiver.name();
     }
 
     /** Returns true if this message, timer or task is part of the execution's history. */

@@ -10,8 +10,8 @@ package dev.heddle.harness.scheduler;
 public record Site(String location, String variable, boolean writes, Granularity granularity) {
 
     /** The variable of an access through a handle or an offset, which may be any field or element of its object. */
-    public static final String ANY_FIELD = "any field";
+    public static final String ANY_FIELD = "*";
 
-    /** The site of all messages, timers and tasks. Two of them race if they have the same receiver. */
+    /** The site of all steps. Two messages or timers race if they have the same receiver. */
     public static final Site STEP = new Site("", "", true, Granularity.SYNCHRONIZATION);
 }

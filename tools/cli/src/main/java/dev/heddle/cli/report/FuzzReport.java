@@ -123,7 +123,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         } else {
             lines.add(effort());
             result.primary().filter(failing -> failing.violation() != null)
-                    .ifPresent(failing -> lines.add("search profile: " + result.options().profileOf(failing.original())));
+                    .ifPresent(failing -> lines.add(
+                            "search profile: " + result.options().profileOf(failing.original())));
         }
         lines.addAll(result.reach());
         result.failures().stream().filter(failing -> failing.minimized() != null)
