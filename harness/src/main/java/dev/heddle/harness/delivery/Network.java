@@ -255,7 +255,9 @@ public final class Network {
         List<Message> lost = new ArrayList<>();
         Predicate<Message> loses = message -> selected.test(message) && lost.add(message);
         for (Channel channel : channels) {
-            channel.discard(loses);
+            if (channel.size() > 0) {
+                channel.discard(loses);
+            }
         }
         refresh();
         lost.forEach(Message::lost);

@@ -4,11 +4,11 @@ import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** A fault that can be enabled. It is configured only in its declaration, and {@link Faults} lists it. */
 public final class FaultKind {
@@ -117,7 +117,14 @@ public final class FaultKind {
 
     /** Returns the names of the moves and impairments, which users refer to when setting weights. */
     public List<String> weightNames() {
-        return Stream.concat(moves.stream().map(Move::name), impairments.stream().map(Impairment::id)).toList();
+        List<String> names = new ArrayList<>();
+        for (Move move : moves) {
+            names.add(move.name());
+        }
+        for (Impairment impairment : impairments) {
+            names.add(impairment.id());
+        }
+        return names;
     }
 
     /** Returns true if the fault can occur on this kind of network. */

@@ -128,7 +128,7 @@ public final class Faults {
         Set<String> chosen = world.history().faultMoves();
         SortedSet<String> acted = new TreeSet<>();
         for (FaultKind kind : world.faultFree() ? List.<FaultKind>of() : ALL) {
-            if (kind.weightNames().stream().anyMatch(chosen::contains) && kind.canHaveActed(world)) {
+            if (!Collections.disjoint(chosen, kind.weightNames()) && kind.canHaveActed(world)) {
                 acted.add(kind.id());
             }
         }

@@ -2,7 +2,6 @@ package dev.heddle.harness.invariant;
 
 import dev.heddle.harness.secret.Secrets;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -12,9 +11,6 @@ import java.util.List;
  * @param subject the property or the process that the remark is about, or an empty string
  */
 public record Remark(Topic topic, String subject, String text) implements Comparable<Remark> {
-    private static final Comparator<Remark> ORDER =
-            Comparator.comparing(Remark::topic).thenComparing(Remark::subject).thenComparing(Remark::text);
-
     /** The meaning of a remark's text. */
     public enum Topic {
         /** The id of an invariant that had something to check, and was decided. */
@@ -87,6 +83,9 @@ public record Remark(Topic topic, String subject, String text) implements Compar
 
     @Override
     public int compareTo(Remark other) {
-        return ORDER.compare(this, other);
+        if (topic != other.topic) {
+            return topic.compareTo(other.topic);
+        }
+        return subject.equals(other.subject) ? text.compareTo(other.text) : subject.compareTo(other.subject);
     }
 }

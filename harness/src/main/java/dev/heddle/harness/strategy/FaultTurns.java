@@ -37,7 +37,7 @@ final class FaultTurns {
      * @param count the result of {@link Move#count}
      */
     List<Action> draw(Move move, int count, World world) {
-        boolean divided = !(move instanceof Move.Repair) && world.nodes().stream().anyMatch(Node::isServer);
+        boolean divided = !(move instanceof Move.Repair) && hasServer(world);
         Action first = count == 0 ? null
                 : divided ? inTurn(move, count, world) : move.at(world, rng.nextInt(count), rng);
         if (first == null) {
@@ -52,6 +52,15 @@ final class FaultTurns {
         actions.add(0, first);
         world.history().choseFault(move.name());
         return actions;
+    }
+
+    private static boolean hasServer(World world) {
+        for (Node node : world.nodes()) {
+            if (node.isServer()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Action inTurn(Move move, int count, World world) {

@@ -28,9 +28,7 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.random.NodeRandom;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -50,7 +48,7 @@ public final class Port {
     private final FailureTracker failures;
     private final StepContext context;
     private final ApplicationLog log;
-    private final Set<Remark> remarks = new HashSet<>();
+    private final SortedSet<Remark> remarks = new TreeSet<>();
     final SortedMap<String, String> servers = new TreeMap<>();
 
     Port(

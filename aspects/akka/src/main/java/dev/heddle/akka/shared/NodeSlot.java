@@ -28,11 +28,13 @@ final class NodeSlot {
     SimulatedProcess process;
     /** The node's top-level actor, or null if the node is down. */
     ActorIdentity top;
+    private final Receiver atAddress;
     private int names;
     private int asks;
 
     NodeSlot(Node node) {
         this.node = node;
+        atAddress = receiver(node.endpoint(), () -> top == null ? null : top.cell());
     }
 
     /** Starts a new incarnation. */
@@ -60,12 +62,13 @@ final class NodeSlot {
     }
 
     private Receiver receiver(Endpoint endpoint, Supplier<ActorCell> cell) {
-        return new Receiver(endpoint, (envelope, arrived) -> enqueue(cell.get(), envelope, arrived));
+        return new Receiver(endpoint,
+                (envelope, arrived) -> process.run(arrived.to(), new Enqueue(node, cell.get(), envelope, arrived)));
     }
 
     /** Returns a receiver for the node's address. */
     Receiver receiver() {
-        return receiver(node.endpoint(), () -> top == null ? null : top.cell());
+        return atAddress;
     }
 
     /**
@@ -88,20 +91,29 @@ final class NodeSlot {
     }
 
     /**
-     * Passes an incoming message to an actor, or to dead letters.
+     * The task that passes an incoming message to an actor, or to dead letters. It is not a lambda, because code from
+     * the quick compiler calls into the JVM to allocate one.
      *
      * @param cell null if there is no such actor
      */
-    private void enqueue(ActorCell cell, Envelope envelope, Message arrived) {
-        process.run(arrived.to(), () -> {
+    private record Enqueue(Node node, ActorCell cell, Envelope envelope, Message arrived) implements Runnable {
+        @Override
+        public void run() {
             if (cell != null) {
-                Activity.passOn(arrived, () -> cell.sendMessage(envelope));
+                Activity.passOn(arrived, new Send(cell, envelope));
             } else {
                 ActorSystemImpl system = ActorHost.current().system();
                 ActorRef receiver = system.provider().resolveActorRef(system.guardian().path().child(node.name()));
                 system.deadLetters().tell(
                         new DeadLetter(envelope.message(), envelope.sender(), receiver), envelope.sender());
             }
-        });
+        }
+    }
+
+    private record Send(ActorCell cell, Envelope envelope) implements Runnable {
+        @Override
+        public void run() {
+            cell.sendMessage(envelope);
+        }
     }
 }
