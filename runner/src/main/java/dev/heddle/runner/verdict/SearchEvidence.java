@@ -59,6 +59,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> notUp() {
         return statistics().remarks().keySet().stream().filter(remark -> remark.topic() == Topic.NOT_UP)
+                .filter(remark -> statistics().count(new Remark(Topic.SEEN, remark.subject(), remark.text())) == 0)
                 .filter(remark -> statistics().count(remark)
                         >= statistics().count(new Remark(Topic.CAME_UP, remark.subject(), "")))
                 .map(remark -> remark.subject() + " did not come up in " + share(statistics().count(remark)) + ": "

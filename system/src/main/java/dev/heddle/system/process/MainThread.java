@@ -123,6 +123,7 @@ final class MainThread {
         } finally {
             ended = true;
         }
+        host.health.mainReturned();
         returned(started);
     }
 

@@ -2,6 +2,7 @@ package dev.heddle.system.process;
 
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.FutureCalls;
@@ -18,6 +19,9 @@ final class ProcessHealth {
     /** The simulated time that a node needs to join a cluster with default settings, with a wide margin. */
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_QUOTED = 200;
+
+    private static final String BLOCKS_FOREVER = "its main method blocks forever, and nothing confirms that it started"
+            + " correctly; check where it blocks, or add a client or a property";
 
     private final ProcessHost host;
     private final Definition scenario;
@@ -71,6 +75,13 @@ final class ProcessHealth {
     private void record(String words) {
         if (trouble == null && !host.wasAskedToEnd()) {
             trouble = new Trouble(words, !world.faultFree(), listens());
+        }
+    }
+
+    /** Records that the main method returned. If a shutdown made it return, then that is what it waits for. */
+    void mainReturned() {
+        if (host.wasAskedToEnd()) {
+            world.port().remark(new Remark(Remark.Topic.SEEN, host.process().node().name(), BLOCKS_FOREVER));
         }
     }
 
@@ -176,8 +187,7 @@ final class ProcessHealth {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
                     + "; check its seed nodes and the name of its actor system");
         } else if (trouble == null && waitsForEver()) {
-            return Optional.of("its main method blocks forever, and nothing confirms that it started correctly; check"
-                    + " where it blocks, or add a client or a property");
+            return Optional.of(BLOCKS_FOREVER);
         }
         return trouble == null || trouble.afterFault || isObserved() ? Optional.empty()
                 : Optional.of("it " + trouble.words
