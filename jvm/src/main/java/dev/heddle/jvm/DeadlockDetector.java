@@ -154,9 +154,9 @@ final class DeadlockDetector {
                 if (threads.equals(stuck.get()) && suspensions(threads) == before) {
                     report(threads, "pool",
                             Clause.of("all threads of %s are blocked on tasks queued in the same pool: %s",
-                            pool, Clause.join(", ", threads.stream()
-                                    .map(thread -> Clause.of("%s%s", name(thread), location(thread))).distinct()
-                                    .toList())));
+                                    pool, Clause.join(", ", threads.stream()
+                                            .map(thread -> Clause.of("%s%s", name(thread), location(thread))).distinct()
+                                            .toList())));
                 }
             };
             jvm.port.arm(new StuckTimer(process.node().endpoint(), reportIfStuck));

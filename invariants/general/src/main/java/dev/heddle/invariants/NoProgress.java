@@ -98,7 +98,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
             boolean session = asked.begins(ClientEvent.Role.SESSION);
             Clause waits = session ? Clause.of("a session of %s did not finish", node) : Clause.of(
                     "%s sent %s to %s and did not get the expected reply", asked.client(), Text.line(asked.text()),
-                            node);
+                    node);
             return Violation.of(ID, List.of(node), waits.words() + ", although no fault was injected")
                     .with(new Evidence(waits.values(), List.of(), session ? -1 : asked.operation()));
         }

@@ -94,8 +94,9 @@ final class StatelessLoops implements Opcodes {
 
     private boolean isStateless(int first, int last) {
         FrameNode frame = frameAt(first);
-        if (frame == null || !frame.stack.isEmpty() || Code.instructionAt(code[first]).getNext()
-                instanceof MethodInsnNode condition && condition.name.equals("hasNext")) {
+        if (frame == null || !frame.stack.isEmpty()
+                || Code.instructionAt(code[first]).getNext() instanceof MethodInsnNode condition
+                        && condition.name.equals("hasNext")) {
             return false;
         }
         BitSet defined = new BitSet();

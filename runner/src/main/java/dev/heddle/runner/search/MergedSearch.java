@@ -47,8 +47,8 @@ public final class MergedSearch implements Distribution {
         List<Long> failures = failingExecutions(shards.verdicts());
         Optional<String> missing = shards.missing(result -> isComplete(result, options));
         if (failures.isEmpty()) {
-            lost = missing.map(clause ->
-                    clause + ", and the other shards found no failures; run 'fuzz' with --shard for each");
+            lost = missing.map(
+                    clause -> clause + ", and the other shards found no failures; run 'fuzz' with --shard for each");
         } else {
             missing.ifPresent(clause -> notes.accept(clause + "; those shards may contain an earlier failure"));
         }

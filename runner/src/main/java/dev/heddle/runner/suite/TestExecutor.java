@@ -57,7 +57,6 @@ final class TestExecutor implements AutoCloseable {
             "make sure the loop terminates; if the test just needs more time, start the JVM with -D"
                     + Watchdog.PROPERTY + "=60s";
 
-
     private static final double HURRIED = 1.0 / 3;
 
     private final TestClasses classes;

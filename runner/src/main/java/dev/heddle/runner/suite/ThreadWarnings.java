@@ -85,7 +85,7 @@ final class ThreadWarnings {
         if (suspect.tally.failing != null || suspect.replays == MAX_REPLAYS) {
             return true;
         } else if (seen.problem.type() == Type.BLOCKED && (witness == null || witness.failed(check.name())
-                // In a pool that shrinks, the schedule only decides which of the workers remains.
+        // In a pool that shrinks, the schedule only decides which of the workers remains.
                 || occurrences(witness, check) >= occurrences(seen.trial, check))) {
             return false;
         }

@@ -121,7 +121,8 @@ class TestTallyTest {
     void twoFailuresAreAlikeIfTheyHaveTheSameTypeAndPlace() {
         Trial failing = trial(Status.FAILED);
         Trial other = new Trial(
-                null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0, ClassSurvey.NONE, null);
+                null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0,
+                ClassSurvey.NONE, null);
 
         assertTrue(trial(Status.FAILED).failedAs(failing, TEST));
         assertFalse(other.failedAs(failing, TEST));

@@ -9,7 +9,6 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-
 /**
  * Runs an ordinary JUnit 5 test, or all tests in a class, under Heddle's scheduler with many schedules. The test fails
  * if it fails in any of them.

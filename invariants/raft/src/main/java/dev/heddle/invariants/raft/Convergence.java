@@ -81,7 +81,7 @@ record Convergence(Duration stays) implements Invariant {
                 return Violation.of(ID, leader < 0 ? List.of() : List.of(cluster.name(leader)),
                         "there is no stable leader although a majority is connected; "
                                 + (leader < 0 ? "there is currently no leader"
-                                : "the current leader is " + cluster.name(leader))
+                                        : "the current leader is " + cluster.name(leader))
                                 + ", in term " + term)
                         .showing(RaftView.LEADER, RaftView.TERM);
             }

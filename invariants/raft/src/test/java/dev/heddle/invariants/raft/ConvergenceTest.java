@@ -95,7 +95,7 @@ class ConvergenceTest {
         state(leader(3, log(1, 2)).withCommitIndex(2), in(3, 2), in(3, 2), in(3, 2));
         assertUnmet(List.of("n1"),
                 "n1, leader of term 3, failed to commit entries from its own term after faults stopped:"
-                + " its commit index is 2, but its log ends at 2");
+                        + " its commit index is 2, but its log ends at 2");
     }
 
     @Test
@@ -103,7 +103,7 @@ class ConvergenceTest {
         state(leader(2, log(1, 2)).withCommitIndex(1), in(2, 1), in(2, 1), in(2, 1));
         assertUnmet(List.of("n1"),
                 "n1, leader of term 2, failed to commit entries from its own term after faults stopped:"
-                + " its commit index is 1, but its log ends at 2");
+                        + " its commit index is 1, but its log ends at 2");
     }
 
     @Test
@@ -132,7 +132,7 @@ class ConvergenceTest {
         state(leader(3, compacted).withCommitIndex(2), in(3, 2), in(3, 2), in(3, 2));
         assertUnmet(List.of("n1"),
                 "n1, leader of term 3, failed to commit entries from its own term after faults stopped:"
-                + " its commit index is 2, but its log ends at 2");
+                        + " its commit index is 2, but its log ends at 2");
     }
 
     /** Checks the guarantees that PreVote and CheckQuorum give if links are severed. */
