@@ -52,11 +52,17 @@ final class Scopes {
         roots = classPath.entries().stream()
                 .filter(entry -> entry instanceof ClassPathEntry.Directory
                         || TEST_JAR.matcher(String.valueOf(entry.path().getFileName())).matches()
-                        || entry == classPath.entries().get(0) && entry.mentions(API))
+                        || entry == classPath.entries().get(0) && usesApi(entry))
                 .flatMap(ClassPathEntry::classes).map(Scopes::root).collect(Collectors.toCollection(HashSet::new));
         if (purpose.mainClass() != null) {
             roots.add(root(purpose.mainClass().replace('.', '/')));
         }
+    }
+
+    /** Returns true if a jar refers to Heddle's API. Skips the actor library's own jar, which is slow to scan. */
+    private boolean usesApi(ClassPathEntry jar) {
+        boolean onlyLibrary = library != null && jar.classes().allMatch(name -> name.startsWith(library.directory));
+        return !(onlyLibrary && jar.has(library.mainClass())) && jar.mentions(API);
     }
 
     private static ProjectSettings readSettings(ClassPath classPath) {

@@ -27,6 +27,7 @@ public final class TestDiscovery {
     private static final Pattern IN_JAR = Pattern.compile(
             "(?!org\\.scalatest|org\\.junit\\.|junit\\.|munit\\.|org\\.specs2\\.|org\\.testng\\.)"
                     + "(.*\\.)?(Test\\w*|\\w*(Test|Tests|TestCase|Spec|Suite|IT))");
+    private static final Pattern IN_DIRECTORY = Pattern.compile("[^$-]*");
 
     /** The test frameworks' package names, as they appear in class files. */
     private static final Pattern FRAMEWORK =
@@ -51,14 +52,17 @@ public final class TestDiscovery {
      */
     public List<TestSelection> find(List<String> names, List<String> excluded) {
         List<Pattern> exclusions = excluded.stream().map(TestDiscovery::pattern).toList();
-        List<String> candidates = candidates().filter(name -> exclusions.stream()
-                .noneMatch(exclusion -> exclusion.matcher(name).matches())).toList();
         SortedMap<String, TestSelection> found = new TreeMap<>();
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         try (PlainClassLoader loader = new PlainClassLoader(classPath)) {
             thread.setContextClassLoader(loader);
             TestFramework frameworks = TestLoader.frameworks(loader);
+            // Scanning the jars is slow, and fully qualified names do not need it.
+            boolean scans = names.isEmpty()
+                    || !names.stream().allMatch(name -> exists(TestSelection.parse(name).className(), loader));
+            List<String> candidates = !scans ? List.of() : candidates().filter(name -> exclusions.stream()
+                    .noneMatch(exclusion -> exclusion.matcher(name).matches())).toList();
             for (String name : names.isEmpty() ? List.of("*") : names) {
                 TestSelection wanted = TestSelection.parse(name);
                 for (String type : classes(wanted.className(), candidates, loader, frameworks)) {
@@ -91,11 +95,15 @@ public final class TestDiscovery {
 
     private Stream<String> candidates() {
         return scanned.stream().flatMap(entry -> TargetClassPath.classNames(entry).stream()
-                .filter(name -> Files.isDirectory(entry) ? name.matches("[^$-]*") : IN_JAR.matcher(name).matches()));
+                .filter((Files.isDirectory(entry) ? IN_DIRECTORY : IN_JAR).asMatchPredicate()));
+    }
+
+    private static boolean exists(String className, ClassLoader loader) {
+        return loader.getResource(className.replace('.', '/') + ".class") != null;
     }
 
     private List<String> classes(String name, List<String> candidates, ClassLoader loader, TestFramework frameworks) {
-        boolean exact = loader.getResource(name.replace('.', '/') + ".class") != null;
+        boolean exact = exists(name, loader);
         List<String> matching =
                 exact ? List.of(name) : candidates.stream().filter(pattern(name).asMatchPredicate()).toList();
         List<String> withTests = matching.stream()
