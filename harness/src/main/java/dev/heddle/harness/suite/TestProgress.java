@@ -178,7 +178,7 @@ public final class TestProgress {
     }
 
     /**
-     * Reports the end of the execution. Any outstanding unsupported behavior or hang is attributed to the running test.
+     * Reports the end of the execution. An unreported hang or unsupported operation is attributed to the running test.
      *
      * @param returned true if the framework has run all tests
      */

@@ -30,7 +30,7 @@ final class MoveCommands {
                         List.of("Stops at a breakpoint."), this::step),
                 new DebuggerCommand(List.of("back", "b"), "back [N|SPEC]",
                         "go back one step, or N, or to the last step that matches",
-                        List.of("'step' goes forward again. Going back is exact, even across crashes.", STOPS, STATES),
+                        List.of("'step' moves forward again. The exact state is restored, even across crashes.", STOPS, STATES),
                         this::back),
                 new DebuggerCommand(List.of("goto", "g"), "goto N", "go to step N; 0 is the beginning",
                         List.of(), this::goTo),

@@ -28,7 +28,7 @@ class ThreadDiagnosisTest {
     @Test
     void aThreadThatStartsLateIsNamed() throws ClassNotFoundException {
         assertExplained("LateThread", "expectsTheOrderOfStarts",
-                "(\\d)\\. \\S+ +second starts.*\\d\\. \\S+ +first starts"
+                "(\\d)\\. second starts.*\\d\\. first starts"
                         + ".*It passes if this happens before step \\1: first starts");
     }
 

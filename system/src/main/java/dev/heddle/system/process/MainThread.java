@@ -218,7 +218,7 @@ final class MainThread {
     }
 
     /**
-     * Reports a failed start as unsupported if a call was blocked, because the application may have needed that call.
+     * Reports an unsupported operation if startup fails after Heddle denied a call, which the application may need.
      */
     private void rejectIfRefused(String failure, Throwable thrown) {
         host.process().denyMissingPeers();

@@ -76,6 +76,7 @@ class FuzzCommandTest {
                 () -> assertEquals("toy", json.get("target")),
                 () -> assertEquals(List.of("greedy-45"), json.get("bugs")),
                 () -> assertEquals(7L, json.get("seed")),
+                () -> assertTrue(found.get("profile").toString().contains("size ")),
                 () -> assertEquals("fair-share", ((Map<?, ?>) json.get("violation")).get("invariant")),
                 () -> assertEquals(schedule.toString(), found.get("schedule")),
                 () -> assertEquals(true, found.get("verified")),
