@@ -126,7 +126,7 @@ public final class PoolCalls {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
             thread.feedsExecutor = false;
-            Instructions.operation(true, "ThreadPoolExecutor.getTask");
+            AccessInstructions.operation(true, "ThreadPoolExecutor.getTask");
         }
     }
 

@@ -93,7 +93,7 @@ final class SharedAccesses {
         if (countedInside != (enabled && preemptions.depth() != Depth.APPLICATION)) {
             countedInside = !countedInside;
             synchronized (SharedAccesses.class) {
-                Instructions.watchingInside += countedInside ? 1 : -1;
+                AccessInstructions.watchingInside += countedInside ? 1 : -1;
             }
         }
     }

@@ -1,7 +1,6 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
@@ -17,15 +16,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -34,8 +29,6 @@ import java.util.function.Supplier;
  * {@linkplain SimulatedJvm#background background} process.
  */
 public final class SimulatedProcess {
-    /** The simulated time within which a missing peer has to appear; see {@link #expectPeer}. */
-    private static final long PEER_NANOS = TimeUnit.SECONDS.toNanos(30);
     final SimulatedJvm jvm;
     final ApplicationThreads threads;
     private final List<Runnable> resources = new ArrayList<>();
@@ -57,7 +50,6 @@ public final class SimulatedProcess {
     private Consumer<UncontrolledBehavior> onDenial = denial -> {};
     Consumer<Throwable> onCatch;
     Runnable onThreadEnd = () -> {};
-    private final Map<String, PeerCheck> peerChecks = new LinkedHashMap<>();
     private final Node node;
     private final int incarnation;
     private final Workers workers = new Workers(this, "main", null);
@@ -290,46 +282,6 @@ public final class SimulatedProcess {
     }
 
     /**
-     * Called when the running code has tried to reach a peer that is not in the simulation, such as a real
-     * database. A node that is still starting may turn out to be that peer, so an attempt by a process that {@link
-     * #runsAlone} is {@linkplain Carrier#deny blocked} only after some time, and only if no fault has happened.
-     *
-     * @param action the attempt, such as "connected to db:5432"
-     * @param appeared returns true if the peer now exists
-     */
-    public void expectPeer(String action, BooleanSupplier appeared) {
-        String remedy = "add the peer to the scenario, as a process or a service, such as Postgres.at(url)"
-                + " or Kafka.at(address); see docs/services.md";
-        if (!hasPeers()) {
-            Carrier.deny(action, "put the connection behind an interface, and give the application an"
-                    + " in-memory implementation");
-        } else if (!peerChecks.containsKey(action)) {
-            UncontrolledBehavior behavior =
-                    UncontrolledBehavior.by(node.name(), action + Frames.caller(), remedy, false);
-            Runnable check = () -> {
-                if (jvm.port.faultFree() && !appeared.getAsBoolean()) {
-                    denied(behavior);
-                }
-            };
-            peerChecks.put(action, new PeerCheck(appeared, check));
-            jvm.port.arm(new EnvironmentTimer(node, "peer-check", jvm.port.nowNanos() + PEER_NANOS, check));
-        }
-    }
-
-    /** Blocks attempts to reach {@linkplain #expectPeer peers} that are still missing, without waiting any longer. */
-    public void denyMissingPeers() {
-        peerChecks.values().forEach(peer -> peer.denial.run());
-    }
-
-    /** Returns the first {@linkplain #expectPeer attempt} to reach a peer that is still missing. */
-    public Optional<String> missingPeer() {
-        return peerChecks.keySet().stream().filter(action -> !peerChecks.get(action).appeared.getAsBoolean())
-                .findFirst();
-    }
-
-    private record PeerCheck(BooleanSupplier appeared, Runnable denial) {}
-
-    /**
      * Makes {@link System#exit} pass its status to a handler and terminate the calling code. Without a handler, the
      * call is blocked.
      */
@@ -353,6 +305,12 @@ public final class SimulatedProcess {
     /** Reports each call that has been {@linkplain Carrier#deny blocked}. */
     public void onDenial(Consumer<UncontrolledBehavior> listener) {
         onDenial = listener;
+    }
+
+    /** Returns an action that reports the current call as {@linkplain Carrier#deny blocked}, at a later time. */
+    public Runnable prepareDenial(String action, String remedy) {
+        UncontrolledBehavior denial = UncontrolledBehavior.by(node.name(), action + Frames.caller(), remedy, false);
+        return () -> denied(denial);
     }
 
     void denied(UncontrolledBehavior denial) {

@@ -9,7 +9,6 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
@@ -17,6 +16,7 @@ import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.suite.LeftoverThreads;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.race.Access;
+import dev.heddle.jvm.spin.WakeUp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -158,7 +158,7 @@ public final class SimulatedThread {
         spinning.endRunning();
         process.jvm.locks.ended(this);
         real.giveBack();
-        Instructions.endComputation();
+        AccessInstructions.endComputation();
     }
 
     /** Returns true for an application thread, and false for a worker. */
@@ -216,21 +216,6 @@ public final class SimulatedThread {
         return new ProcessEnded();
     }
 
-    /**
-     * Reports that the running code uses an object that belongs to another thread, such as an actor's context.
-     *
-     * @param subject a description of the object
-     */
-    public void reportForeignUse(String subject, String action) {
-        SimulatedJvm.runOutside(() -> {
-            DataRace.Side side = Frames.side(this, action);
-            if (!side.stack().isEmpty()) {
-                process.jvm.races().report(
-                        new DataRace(process.node().name(), new DataRace.Memory(subject, ""), true, List.of(side)));
-            }
-        });
-    }
-
     /** Starts a section without preemption and race detection. Returns the action that ends it. */
     public Runnable withoutPreemption() {
         atomic++;
@@ -259,9 +244,7 @@ public final class SimulatedThread {
         }
         state = why;
         if (nanos < LONGEST_WAIT_NANOS) {
-            long waitNanos = spinning.isPausing() ? nanos : Math.max(SHORTEST_WAIT_NANOS, nanos);
-            timeout = new WakeUp(this, jvm.port.nowNanos() + waitNanos);
-            jvm.port.arm(timeout);
+            armTimeout(spinning.isPausing() ? nanos : Math.max(SHORTEST_WAIT_NANOS, nanos));
         }
         process.jvm.port.log().notes().add(Note.Kind.WAIT,
                 why == State.BLOCKED ? Clause.of("waits for a lock") : Clause.NONE, "");
@@ -295,13 +278,16 @@ public final class SimulatedThread {
     void wakeWithin(long nanos) {
         Port port = process.jvm.port;
         if (timeout != null && timeout.deadlineNanos() > port.nowNanos() + nanos && port.cancel(timeout)) {
-            timeout = new WakeUp(this, port.nowNanos() + nanos);
-            port.arm(timeout);
+            armTimeout(nanos);
         }
     }
 
-    /** Called when a wait times out. */
-    void timedOut() {
+    private void armTimeout(long nanos) {
+        timeout = new WakeUp(owner, process.jvm.port.nowNanos() + nanos, spinning.isPausing(), this::timedOut);
+        process.jvm.port.arm(timeout);
+    }
+
+    private void timedOut() {
         timeout = null;
         resume();
     }
@@ -395,7 +381,7 @@ public final class SimulatedThread {
 
     private void beginRunning() {
         loopAccesses = 0;
-        Instructions.endComputation();
+        AccessInstructions.endComputation();
         if (process.node() != null && !process.isContainer()) {
             process.jvm.observed = process;
             process.jvm.accesses.update();

@@ -3,6 +3,7 @@ package dev.heddle.jvm.agent;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.log.ApplicationLog;
 import dev.heddle.harness.schedule.BareHashes;
+import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.FutureCalls;
 import dev.heddle.jvm.IdentityHashes;
@@ -57,8 +58,10 @@ public final class Agent {
     private static final List<Class<?>> FILES = List.of(ArchiveCalls.class, AttributeCalls.class, ChannelCalls.class,
             FileCalls.class, PathCalls.class, StreamCalls.class, WatchCalls.class);
 
+    private static final List<Class<?>> INSTRUCTIONS = List.of(Instructions.class, AccessInstructions.class);
+
     /** All methods that rewritten code calls. */
-    public static final Handlers HANDLERS = new Handlers(Instructions.class, Stream.concat(FILES.stream(), Stream.of(
+    public static final Handlers HANDLERS = new Handlers(INSTRUCTIONS, Stream.concat(FILES.stream(), Stream.of(
             ClockCalls.class, CollectorCalls.class, FutureCalls.class, GeneratedClasses.class, IdentityHashes.class,
             ConditionCalls.class, IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
             MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
@@ -177,6 +180,7 @@ public final class Agent {
         IdentityHashes.beforeIdentityHashCode(Thread.State.NEW);
         Instructions.enterMonitor(new Object());
         Instructions.caught(new Error());
+        AccessInstructions.synchronizeInside(null, "", false, "");
         LoadingCalls.loadsOutside(ClassLoader.getSystemClassLoader());
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.io;
 
-import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.files.Directory;
 import dev.heddle.jvm.files.Errno;
 import dev.heddle.jvm.files.ErrnoException;
@@ -105,7 +105,7 @@ public final class PathCalls {
         int descriptor = Unix.ask(
                 () -> Descriptors.add(Descriptors.files().open(locate(directory, path, follow), options, permissions)));
         if (options.contains(StandardOpenOption.WRITE)) {
-            Instructions.openedForWriting();
+            AccessInstructions.openedForWriting();
         }
         return descriptor;
     }

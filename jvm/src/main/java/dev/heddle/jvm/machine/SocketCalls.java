@@ -105,7 +105,8 @@ public final class SocketCalls {
         } else if (lookup.failed()) {
             throw new UnknownHostException(host + ": Temporary failure in name resolution");
         } else if (process.hasPeers() && ThreadCalls.runsNode()) {
-            process.expectPeer("looked up the host " + host + ", which is not a node or a simulated service",
+            ExpectedPeers.of(process).expect(
+                    "looked up the host " + host + ", which is not a node or a simulated service",
                     () -> hosts.resolve(host) != null);
         }
         throw new UnknownHostException(host + ": no simulated node or service has this name");
@@ -160,7 +161,7 @@ public final class SocketCalls {
                 Carrier.deny(action, "to give the tests a server, add postgres=jdbc:postgresql://" + location
                         + "/DATABASE to " + ProjectSettings.RESOURCE + "; see docs/testcontainers.md");
             } else {
-                process.expectPeer(action, () -> !network().mayBeReal(address));
+                ExpectedPeers.of(process).expect(action, () -> !network().mayBeReal(address));
             }
             return !process.hasPeers();
         }

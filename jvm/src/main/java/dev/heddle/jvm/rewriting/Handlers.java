@@ -70,10 +70,10 @@ public final class Handlers {
     private final Map<String, List<Interception>> byName = new HashMap<>();
 
     /**
-     * @param instructions the class that declares the methods of {@link Fixed}
+     * @param instructions the classes that declare the methods of {@link Fixed}
      * @param intercepting the classes whose methods have {@link Intercept} annotations
      */
-    public Handlers(Class<?> instructions, List<Class<?>> intercepting) {
+    public Handlers(List<Class<?>> instructions, List<Class<?>> intercepting) {
         for (Fixed one : Fixed.values()) {
             fixed.put(one, Interception.method(instructions, one.method));
         }

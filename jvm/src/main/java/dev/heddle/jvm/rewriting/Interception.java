@@ -34,15 +34,15 @@ record Interception(
                 } else if (annotation instanceof Intercept.BeforeCall call) {
                     add(found, Kind.BEFORE_CALL, call.value(), method, null, call.by());
                 } else if (annotation instanceof Intercept.Body body) {
-                    Method guard = body.when().isEmpty() ? defaultGuard : method(type, body.when());
+                    Method guard = body.when().isEmpty() ? defaultGuard : method(List.of(type), body.when());
                     add(found, Kind.BODY, body.value(), method, guard, Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.BeforeBody body) {
                     add(found, Kind.BEFORE_BODY, body.value(), method, null, Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.Native call) {
-                    Method guard = call.when().isEmpty() ? defaultGuard : method(type, call.when());
+                    Method guard = call.when().isEmpty() ? defaultGuard : method(List.of(type), call.when());
                     add(found, Kind.NATIVE, call.value(), method, guard, Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.Field field) {
-                    add(found, Kind.FIELD, field.value(), method, method(type, field.assignedBy()),
+                    add(found, Kind.FIELD, field.value(), method, method(List.of(type), field.assignedBy()),
                             Intercept.Callers.JDK);
                 } else if (annotation instanceof Intercept.Read read) {
                     add(found, Kind.READ, read.value(), method, null, read.by());
@@ -66,13 +66,15 @@ record Interception(
     }
 
     /** Returns the only method of a class that has this name. */
-    static Method method(Class<?> type, String name) {
-        for (Method method : type.getDeclaredMethods()) {
-            if (method.getName().equals(name)) {
-                return method;
+    static Method method(List<Class<?>> types, String name) {
+        for (Class<?> type : types) {
+            for (Method method : type.getDeclaredMethods()) {
+                if (method.getName().equals(name)) {
+                    return method;
+                }
             }
         }
-        throw new IllegalArgumentException(type.getName() + " has no method " + name);
+        throw new IllegalArgumentException("no method " + name + " in " + types);
     }
 
     /** Returns true if the handler accepts these values, which are a receiver and arguments. */

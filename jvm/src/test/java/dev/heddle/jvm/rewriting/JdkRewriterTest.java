@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.Instructions;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** A JDK that lacks an intercepted member is refused. These tests do not change the running JVM. */
 class JdkRewriterTest {
+    private static final List<Class<?>> INSTRUCTIONS = List.of(Instructions.class, AccessInstructions.class);
+
     static class Fits {
         @Intercept.Body({"java.lang.Math.oldName|java.lang.Math.random", "java.lang.Math.newer?"})
         public static double random() {
@@ -46,7 +49,7 @@ class JdkRewriterTest {
 
     /** Rewrites {@link Math} in a JVM that discards the result. */
     private static void install(Class<?> intercepting) throws UnmodifiableClassException {
-        JdkRewriter rewriter = new JdkRewriter(new Handlers(Instructions.class, List.of(intercepting)));
+        JdkRewriter rewriter = new JdkRewriter(new Handlers(INSTRUCTIONS, List.of(intercepting)));
         InvocationHandler jvm = (proxy, method, arguments) -> switch (method.getName()) {
             case "getAllLoadedClasses" -> new Class<?>[] {Object.class};
             case "isModifiableClass" -> true;
@@ -74,7 +77,7 @@ class JdkRewriterTest {
 
     @Test
     void aClassThatCannotBeRewrittenLaterIsNamed() {
-        JdkRewriter rewriter = new JdkRewriter(new Handlers(Instructions.class, List.of(Fits.class)));
+        JdkRewriter rewriter = new JdkRewriter(new Handlers(INSTRUCTIONS, List.of(Fits.class)));
         rewriter.requireAllRewritten();
         rewriter.transform(null, "java/util/concurrent/Phaser", null, null, new byte[] {1, 2, 3});
         String message = assertThrows(IllegalStateException.class, rewriter::requireAllRewritten).getMessage();

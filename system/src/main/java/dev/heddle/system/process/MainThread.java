@@ -15,6 +15,7 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
+import dev.heddle.jvm.machine.ExpectedPeers;
 import dev.heddle.jvm.tls.Certificates;
 import dev.heddle.system.definition.Definition;
 import java.io.IOException;
@@ -221,7 +222,7 @@ final class MainThread {
      * Reports a failed start as unsupported if a call was blocked, because the application may have needed that call.
      */
     private void rejectIfRefused(String failure, Throwable thrown) {
-        host.process().denyMissingPeers();
+        ExpectedPeers.of(host.process()).denyMissing();
         if (!port.refusals().isEmpty()) {
             UncontrolledBehavior last = port.refusals().get(port.refusals().size() - 1);
             port.uncontrolled(new UncontrolledBehavior(last.what() + ", which was blocked; then its startup " + failure,

@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.FutureCalls;
+import dev.heddle.jvm.machine.ExpectedPeers;
 import dev.heddle.system.definition.Definition;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +148,7 @@ final class ProcessHealth {
         if (hasServed() || !fatal && scenario.spec.ready != null && world.readiness().reached()) {
             return Optional.empty();
         }
-        Optional<String> peer = host.process().missingPeer();
+        Optional<String> peer = ExpectedPeers.of(host.process()).firstMissing();
         boolean waitsForPeer = host.isStarting() && !listens() && !host.plugin.wasMember();
         if (peer.isPresent() && (trouble != null || endedByItself() || waitsForPeer)) {
             return Optional.of("it " + peer.get() + (trouble == null ? "" : ", and " + trouble.words)

@@ -15,7 +15,7 @@ import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.log.Clause;
-import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.Pool;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
@@ -63,7 +63,7 @@ public final class ActorAdvice {
         }
         ActorHost host = ActorHost.current();
         if (host != null && host.runsTests()) {
-            Instructions.operation(true, Deviations.AFTER_SEND);
+            AccessInstructions.operation(true, Deviations.AFTER_SEND);
         }
     }
 
@@ -160,7 +160,7 @@ public final class ActorAdvice {
         // A test kit can run a handler directly, which is detectable only from the current message.
         boolean idle = !mailbox.actor().isInHandler() && cell.currentMessage() == null;
         if (idle && SimulatedThread.currentOwner() != null) {
-            SimulatedThread.current().reportForeignUse("the ActorContext, which only its own actor may use",
+            AccessInstructions.reportForeignUse("the ActorContext, which only its own actor may use",
                     method.isEmpty() ? "uses it" : "calls " + method);
         }
     }

@@ -15,6 +15,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.machine.ExpectedPeers;
 import dev.heddle.system.cluster.NodeAddresses;
 import dev.heddle.system.cluster.ProcessWire;
 import dev.heddle.system.cluster.RemoteSystem;
@@ -209,7 +210,7 @@ final class NodeWire implements ProcessWire {
                 }
             });
             if (process.hasPeers() && !settings.seedNodes().contains(unknown)) {
-                process.expectPeer("sent a message to " + unknown + ", but no node has that address",
+                ExpectedPeers.of(process).expect("sent a message to " + unknown + ", but no node has that address",
                         () -> addresses.at(unknown) != null
                                 || process.jvm().tcp().wasBound(unknown.port()));
             }

@@ -1,0 +1,33 @@
+package dev.heddle.jvm.spin;
+
+import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.TimerKind;
+
+/** The timer that ends a thread's wait, or its pause in a busy loop. */
+public final class WakeUp extends Timer {
+    private final boolean spins;
+    private final Runnable timeOut;
+
+    /** @param spins true if the wait is a pause in a busy loop */
+    public WakeUp(Endpoint owner, long deadlineNanos, boolean spins, Runnable timeOut) {
+        super(owner, deadlineNanos);
+        this.spins = spins;
+        this.timeOut = timeOut;
+    }
+
+    @Override
+    public boolean isInternal() {
+        return spins;
+    }
+
+    @Override
+    protected void perform() {
+        timeOut.run();
+    }
+
+    @Override
+    protected String describe() {
+        return TimerKind.WAKE_UP.label();
+    }
+}
