@@ -43,7 +43,7 @@ final class MinimizeCommand extends Subcommand {
     private String out = "runs";
 
     MinimizeCommand() {
-        super(Settings.about(Setting.Topic.CHECKS), Settings.TIME, Settings.JOBS);
+        super(Settings.about(Setting.Topic.CHECKS), Settings.TIME);
     }
 
     @Override
