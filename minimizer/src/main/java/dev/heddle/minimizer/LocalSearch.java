@@ -1,6 +1,7 @@
 package dev.heddle.minimizer;
 
 import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Header;
 import java.util.HashSet;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
  */
 public final class LocalSearch {
     private final Experiment experiment;
+    /** The original violation. One without a stack trace matches any location, so matching is not transitive. */
+    private final Violation original;
     private final MinimizerOptions options;
     private final BooleanSupplier cancelled;
     private final Budget budget = new Budget();
@@ -37,6 +40,7 @@ public final class LocalSearch {
         this.experiment = experiment;
         this.options = options;
         this.cancelled = cancelled;
+        original = start.violation();
         best = start;
         sizeAtLastGain = Size.total(start);
     }
@@ -133,7 +137,7 @@ public final class LocalSearch {
         } catch (UncontrolledException discarded) {
             return null;
         }
-        if (result != null && !result.violation().sameSignature(best.violation())) {
+        if (result != null && !Stream.of(original, best.violation()).allMatch(result.violation()::sameSignature)) {
             otherViolations.putIfAbsent(result.violation().shape(), result);
             return null;
         } else if (result != null && Size.BY_COUNT.compare(result, best) < 0) {

@@ -121,4 +121,13 @@ class MinimizerFailuresTest {
         RuntimeException e = assertThrows(RuntimeException.class, () -> minimizer.run(first(3)));
         assertTrue(e.getMessage().contains("no such target"), e.getMessage());
     }
+
+    @Test
+    void anExceptionWithoutAStackTraceDoesNotLeadToAnotherLocation() {
+        List<String> kinds = List.of("Error@Other.java:2", "Error" + Violation.NOWHERE, "Error@Wanted.java:1");
+        Minimized result =
+                minimizer(events -> new Violation("wanted", List.of(), kinds.get(Math.min(2, events.size())), ""))
+                        .run(first(2));
+        assertTrue(result.execution().violation().sameSignature(result.start().violation()));
+    }
 }
