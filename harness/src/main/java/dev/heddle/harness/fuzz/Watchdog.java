@@ -134,6 +134,8 @@ public final class Watchdog {
     public UncontrolledBehavior check() {
         long current = progress.position().getAsLong();
         if (current == ELSEWHERE) {
+            // The same real thread may later run work that counts.
+            samples.computeIfPresent(ExecutionThreads.runningFor(first), (running, last) -> sampler.apply(running));
             return null;
         } else if (current != position || current == 0) {
             position = current;

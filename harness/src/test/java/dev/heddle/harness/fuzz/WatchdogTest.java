@@ -218,4 +218,17 @@ class WatchdogTest {
         assertTrue(Watchdog.excusing(isSuspended::getAsBoolean));
         assertFalse(isSuspended.getAsBoolean());
     }
+
+    @Test
+    void otherWorkOnTheSameThreadNeitherCountsNorRenewsTheLimit() {
+        Watchdog.Limit limit = new Watchdog.Limit(LIMIT_NANOS, "the test has been running", "");
+        watchdog = new Watchdog(
+                Thread.currentThread(), new Watchdog.Progress(() -> step, any -> limit, true), thread -> sample());
+        long own = step;
+        assertEquals(0, hangsAfter(Activity.RUNNING, 1, 1, LOOKS / 2));
+        step = Watchdog.ELSEWHERE;
+        assertEquals(0, hangsAfter(Activity.RUNNING, 1, 1, 2 * LOOKS));
+        step = own;
+        assertEquals(LOOKS / 2 + 2, hangsAfter(Activity.RUNNING, 1, 1, LOOKS));
+    }
 }

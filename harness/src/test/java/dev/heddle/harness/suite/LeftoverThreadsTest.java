@@ -1,0 +1,45 @@
+package dev.heddle.harness.suite;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.suite.LeftoverThreads.Membership;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The threads that are exempt from the limits of the running test. */
+class LeftoverThreadsTest {
+    private final LeftoverThreads leftovers = new LeftoverThreads();
+    private final Membership framework = leftovers.newMembership();
+    private final Membership worker = leftovers.newMembership();
+
+    @BeforeEach
+    void endFirstTest() {
+        leftovers.numberEventsBy(() -> 1);
+        framework.run();
+        leftovers.endTest();
+    }
+
+    @Test
+    void onlyTheFrameworkBelongsToTheNextTest() {
+        worker.run();
+        assertTrue(leftovers.isRunning());
+        framework.run();
+        assertFalse(leftovers.isRunning());
+    }
+
+    @Test
+    void aTestOwnsTheThreadsThatItStartsOrWakes() {
+        worker.inherit();
+        assertFalse(worker.isLeftover());
+        assertFalse(leftovers.newMembership().isLeftover());
+    }
+
+    @Test
+    void aLeftoverThreadExemptsTheThreadsThatItStartsButNotTheTest() {
+        worker.run();
+        framework.inherit();
+        assertTrue(leftovers.newMembership().isLeftover());
+        assertFalse(framework.isLeftover());
+    }
+}
