@@ -28,6 +28,8 @@ final class Spinning {
     /** The costs of the slow operations, which capture a stack trace. Only loops without a counter pay them. */
     private static final int EXCEPTION_NANOS = 10_000;
     private static final int MOCK_NANOS = 100_000;
+    /** The ratio of these costs to the real ones. A loop that drains a queue will end, so it pays the real ones. */
+    private static final int OVERCHARGE = 10;
     /** The cost of any loop iteration in a thread that an earlier test left behind. */
     private static final int LEFTOVER_NANOS = 5;
 
@@ -58,6 +60,8 @@ final class Spinning {
     private static final int FREE_EXCEPTIONS = 1_000;
 
     final LoopSampler sampler = new LoopSampler();
+    /** True if the thread has taken an item from a queue since it last paid for slow operations. */
+    boolean draining;
     private final SimulatedThread thread;
     private final IdleDetector idle = new IdleDetector();
     private final Tracing tracing = new Tracing();
@@ -107,6 +111,7 @@ final class Spinning {
         emptySelects = 0;
         exceptions = 0;
         slowNanos = 0;
+        draining = false;
         idle.reset();
         pausedNanos = 0;
         waitedNanos = 0;
@@ -228,11 +233,15 @@ final class Spinning {
 
     /** Charges the thread between two iterations, so that it does not always pause while it holds a lock. */
     private void payForSlowOperations() {
-        long nanos = slowNanos;
+        if (slowNanos == 0) {
+            return;
+        }
+        long nanos = draining && sampler.isRepeating() ? slowNanos / OVERCHARGE : slowNanos;
         slowNanos = 0;
-        if (nanos > 0 && !sampler.isRepeating()) {
+        draining = false;
+        if (!sampler.isRepeating()) {
             spend(nanos);
-        } else if (nanos > 0 && (owedNanos += nanos) >= dueNanos) {
+        } else if ((owedNanos += nanos) >= dueNanos) {
             owedNanos = 0;
             pause(FIRST_PAUSE_NANOS);
         }

@@ -7,6 +7,7 @@ import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.util.Collections;
@@ -106,5 +107,28 @@ class BusyLoopTest {
                 }
             }
         }));
+    }
+
+    @Test
+    void aLoopThatKeepsCallingAMockTakesTime() {
+        long millis = millisOfMockCalls(() -> count++ < 10_000);
+        assertTrue(millis > 900 && millis < 1_100, millis + " ms");
+    }
+
+    @Test
+    void aLoopThatDrainsAQueueIntoAMockPaysTheRealCost() {
+        Queue<String> queue = new ConcurrentLinkedQueue<>(Collections.nCopies(10_000, ""));
+        long millis = millisOfMockCalls(() -> queue.poll() != null);
+        assertTrue(millis > 90 && millis < 110, millis + " ms");
+    }
+
+    private static long millisOfMockCalls(BooleanSupplier condition) {
+        return Long.parseLong(new Simulation(() -> {
+            long startMillis = System.currentTimeMillis();
+            while (condition.getAsBoolean()) {
+                AccessInstructions.callMock(condition);
+            }
+            note(System.currentTimeMillis() - startMillis);
+        }).transcripts(1).get(0));
     }
 }

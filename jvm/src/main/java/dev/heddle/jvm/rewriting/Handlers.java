@@ -45,6 +45,7 @@ public final class Handlers {
         ITERATE("iterate"),
         CHANGE("change"),
         ATTEMPTED("attempted"),
+        TOOK("took"),
         RECOVER("recover"),
         TICK("tick"),
         OPERATION("operation"),
