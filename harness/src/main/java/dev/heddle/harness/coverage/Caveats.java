@@ -37,7 +37,7 @@ public record Caveats(Set<Remark> remarks) {
         List<String> unseen = new ArrayList<>(Topic.SOUGHT.textsIn(remarks));
         unseen.removeAll(Topic.SEEN.textsIn(remarks));
         return Stream.of(String.join("; ", outside),
-                clause("races within %s; to preempt their code, add include=PACKAGE to " + ProjectSettings.RESOURCE,
+                clause("races within %s; to check them fully, add include=PACKAGE to " + ProjectSettings.RESOURCE,
                         Topic.NOT_PREEMPTED.textsIn(remarks), named),
                 clause("%s", unseen, named),
                 clause("on the network: %s; see docs/network.md", NetworkBehavior.limits(remarks), Integer.MAX_VALUE))

@@ -57,7 +57,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         CONTAINER,
         /** The name of a protocol that the application used. It determines which network limitations are reported. */
         PROTOCOL,
-        /** The name of a jar whose code ran without preemptions. */
+        /** The name of a jar whose code ran without race detection, and with few preemption points or none. */
         NOT_PREEMPTED,
         /** A data race that does not count as a failure. */
         RACE,

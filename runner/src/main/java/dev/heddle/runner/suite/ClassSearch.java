@@ -141,14 +141,19 @@ final class ClassSearch {
         options.kept().forEach(this::replayIfSelected);
         Trial first = options.plan().executions() == 0 ? null : execute(0, null);
         survey = first == null ? survey : first.survey();
-        if (first != null && first.progress().isComplete() && first.progress().threads().isEmpty()
-                && obstacles(first).isEmpty()) {
-            // A thread has hung after the tests. It would take seconds to notice that again in each schedule.
+        if (first != null && hungAfterTests(first)) {
+            // It would take seconds to notice the hang again in each schedule.
             focus = TESTS_ONLY;
         }
         if (first != null && options.plan().isTimed() && first.progress().isComplete()) {
             findSequentialTests(first);
         }
+    }
+
+    /** Returns true if a trial was abandoned after its tests, before their threads could be checked. */
+    private boolean hungAfterTests(Trial trial) {
+        return trial.progress().isComplete() && trial.progress().threads().isEmpty() && !stopped.getAsBoolean()
+                && trial.tests().stream().allMatch(test -> trial.uncontrolled(test) == null);
     }
 
     /** Excludes tests that have no concurrency, unless the other tests or a fixture need them in order to pass. */
@@ -293,6 +298,10 @@ final class ClassSearch {
             offered.addAll(trial.passed(TestProgress.FIXTURE) ? progress.planned() : List.of());
             count(trial, number, counted);
             warnings.add(trial, number, executor);
+            if (hungAfterTests(trial)) {
+                remarks.add(new Remark(Remark.Topic.SOUGHT, "threads that die or stay blocked in "
+                        + selection.className() + " (a thread kept computing after the tests)"));
+            }
             List<String> obstacles = obstacles(trial);
             again = leftOut.addAll(obstacles) && !obstacles.contains(TestProgress.FIXTURE)
                     && without(leftOut).stream().anyMatch(test -> !covers(counted, test));

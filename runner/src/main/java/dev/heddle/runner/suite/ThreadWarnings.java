@@ -85,8 +85,8 @@ final class ThreadWarnings {
         if (suspect.tally.failing != null || suspect.replays == MAX_REPLAYS) {
             return true;
         } else if (seen.problem.type() == Type.BLOCKED && (witness == null || witness.failed(check.name())
-        // In a pool that shrinks, the schedule only decides which of the workers remains.
                 || occurrences(witness, check) >= occurrences(seen.trial, check))) {
+            // In a pool that shrinks, the schedule only decides which of the workers remains.
             return false;
         }
         suspect.replays++;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
@@ -36,6 +37,7 @@ class SuiteRunTest {
 
     @TempDir
     private Path directory;
+    private List<String> notCovered;
 
     /** Returns the verdicts of a class by the names of their tests. */
     private static Map<String, TestVerdict> judge(String name, int executions) {
@@ -57,9 +59,15 @@ class SuiteRunTest {
         SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(SuiteRunTest.class), true),
                 new InterleavingPlan(1, null, executions, InterleavingPlan.UNTIMED), List.of(), AcceptedFailures.NONE,
                 directory.resolve("out"), Path::toString);
+        SuiteRun.Verdicts receiver = new SuiteRun.Verdicts() {
+            @Override
+            public void atEnd(Caveats caveats) {
+                notCovered = caveats.notCovered();
+            }
+        };
         try (TestLog log = new TestLog(name, "running")) {
             return new SuiteRun(options, log, control)
-                    .run(List.of(TestSelection.parse(PACKAGE + name)), 1, new SuiteRun.Verdicts() {})
+                    .run(List.of(TestSelection.parse(PACKAGE + name)), 1, receiver)
                     .stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict));
         }
     }
@@ -123,6 +131,14 @@ class SuiteRunTest {
         Map<String, TestVerdict> verdicts = test("LeavesBusyThreads", 2, RunControl.NONE);
         assertOutcome(Kind.PASSED, verdicts.get("leavesThreads"));
         assertOutcome(Kind.PASSED, verdicts.get("sleeps"));
+    }
+
+    @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
+    void theResultSaysIfThreadsCouldNotBeChecked() {
+        assertOutcome(Kind.PASSED, test("ComputesAfterTests", 2, RunControl.NONE).get("passes"));
+        assertTrue(notCovered.contains("threads that die or stay blocked in " + PACKAGE
+                + "ComputesAfterTests (a thread kept computing after the tests)"), notCovered::toString);
     }
 
     private static boolean isInTest(String className) {

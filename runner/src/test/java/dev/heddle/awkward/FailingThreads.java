@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 /** Passing tests that leave threads behind. Random numbers stand in for races, so that any search varies them. */
-class LeftoverThreads {
+class FailingThreads {
     private static final CountDownLatch CLOSED = new CountDownLatch(1);
 
     private final boolean sometimes = new Random().nextBoolean();
