@@ -28,13 +28,11 @@ final class NodeSlot {
     SimulatedProcess process;
     /** The node's top-level actor, or null if the node is down. */
     ActorIdentity top;
-    private final Receiver atAddress;
     private int names;
     private int asks;
 
     NodeSlot(Node node) {
         this.node = node;
-        atAddress = receiver(node.endpoint(), () -> top == null ? null : top.cell());
     }
 
     /** Starts a new incarnation. */
@@ -62,13 +60,12 @@ final class NodeSlot {
     }
 
     private Receiver receiver(Endpoint endpoint, Supplier<ActorCell> cell) {
-        return new Receiver(endpoint,
-                (envelope, arrived) -> process.run(arrived.to(), new Enqueue(node, cell.get(), envelope, arrived)));
+        return new Receiver(endpoint, (envelope, arrived) -> enqueue(cell.get(), envelope, arrived));
     }
 
     /** Returns a receiver for the node's address. */
     Receiver receiver() {
-        return atAddress;
+        return receiver(node.endpoint(), () -> top == null ? null : top.cell());
     }
 
     /**
@@ -91,29 +88,20 @@ final class NodeSlot {
     }
 
     /**
-     * The task that passes an incoming message to an actor, or to dead letters. It is not a lambda, because code from
-     * the quick compiler calls into the JVM to allocate one.
+     * Passes an incoming message to an actor, or to dead letters.
      *
      * @param cell null if there is no such actor
      */
-    private record Enqueue(Node node, ActorCell cell, Envelope envelope, Message arrived) implements Runnable {
-        @Override
-        public void run() {
+    private void enqueue(ActorCell cell, Envelope envelope, Message arrived) {
+        process.run(arrived.to(), () -> {
             if (cell != null) {
-                Activity.passOn(arrived, new Send(cell, envelope));
+                Activity.passOn(arrived, () -> cell.sendMessage(envelope));
             } else {
                 ActorSystemImpl system = ActorHost.current().system();
                 ActorRef receiver = system.provider().resolveActorRef(system.guardian().path().child(node.name()));
                 system.deadLetters().tell(
                         new DeadLetter(envelope.message(), envelope.sender(), receiver), envelope.sender());
             }
-        }
-    }
-
-    private record Send(ActorCell cell, Envelope envelope) implements Runnable {
-        @Override
-        public void run() {
-            cell.sendMessage(envelope);
-        }
+        });
     }
 }
