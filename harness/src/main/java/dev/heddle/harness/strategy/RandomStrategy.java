@@ -44,7 +44,7 @@ public final class RandomStrategy implements Strategy {
         turns = new FaultTurns(rng);
         CommandMove commands = new CommandMove(settings.workload(), settings.clients());
         moves = Mix.draw(rng, commands, settings).moves().toArray(Mix.Weighted[]::new);
-        commands.allow(settings.commands() >= 0 ? settings.commands() : rng.nextInt(maxCommands + 1));
+        commands.allow(settings.commands() >= 0 ? settings.commands() : Math.max(1, rng.nextInt(maxCommands + 1)));
     }
 
     void orderMessagesBy(Scheduler scheduler) {
