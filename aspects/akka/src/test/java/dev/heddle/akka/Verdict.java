@@ -73,7 +73,7 @@ record Verdict(int exitCode, String report) {
         FuzzSettings settings = new FuzzSettings(target.workload(), 1, -1, Set.of(), Map.of());
         Search search = new Search(() -> target(scenario, options), new SearchOptions(
                 Header.of(scenario, 1, 1).withTiming(target.preferences().timing()), invariants, run(target),
-                settings, 3, Long.MAX_VALUE, 1, false));
+                settings, 6, Long.MAX_VALUE, 1, false));
         try {
             var finds = search.run(() -> {}).failures();
             return finds.isEmpty() ? new Verdict(0, "") : of(finds.get(0), target);
