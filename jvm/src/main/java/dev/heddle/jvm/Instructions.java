@@ -219,6 +219,14 @@ public final class Instructions {
         }
     }
 
+    /** Called before and after an interface call. */
+    public static void indirectCall(boolean returned) {
+        Spinning spinning = Tracing.isRequested() ? Spinning.current() : null;
+        if (spinning != null) {
+            spinning.idle.recordIndirectCall(returned);
+        }
+    }
+
     /** Called with the item that the code has removed from a queue or a list, or with null if there was none. */
     public static void took(Object item) {
         Spinning spinning = item == null ? null : Spinning.current();
@@ -228,8 +236,8 @@ public final class Instructions {
     }
 
     /** Called at the start of a {@code catch} block. */
-    public static void recover() {
-        Spinning.countException();
+    public static void recover(Object thrown) {
+        Spinning.countException((Throwable) thrown);
     }
 
     /** Called before the application reads the monotonic clock. */

@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.spin.CaughtExceptions;
 import dev.heddle.jvm.spin.IdleDetector;
 import dev.heddle.jvm.spin.LoopSampler;
 import dev.heddle.jvm.spin.Tracing;
@@ -56,14 +57,12 @@ final class Spinning {
     private static final int LIMIT_FACTOR = 6;
     /** The number of empty non-blocking selects after which a thread counts as waiting. */
     private static final int MAX_EMPTY_SELECTS = 10;
-    /** The number of exceptions that cost nothing, because libraries catch many while they start. */
-    private static final int FREE_EXCEPTIONS = 1_000;
-
+    final IdleDetector idle = new IdleDetector();
     final LoopSampler sampler = new LoopSampler();
     /** True if the thread has taken an item from a queue since it last paid for slow operations. */
     boolean draining;
     private final SimulatedThread thread;
-    private final IdleDetector idle = new IdleDetector();
+    private final CaughtExceptions exceptions = new CaughtExceptions();
     private final Tracing tracing = new Tracing();
 
     /** The cost accumulated since the last pause, and the threshold at which the next pause is due. */
@@ -87,7 +86,6 @@ final class Spinning {
     private long placesLater;
     private int passed;
     private int emptySelects;
-    private long exceptions;
     /** The cost of the slow operations in the current iteration. */
     private long slowNanos;
     private boolean pausing;
@@ -109,7 +107,7 @@ final class Spinning {
         dueNanos = FIRST_PAUSE_NANOS;
         sampler.reset();
         emptySelects = 0;
-        exceptions = 0;
+        exceptions.reset();
         slowNanos = 0;
         draining = false;
         idle.reset();
@@ -216,9 +214,9 @@ final class Spinning {
         }
     }
 
-    static void countException() {
+    static void countException(Throwable thrown) {
         Spinning own = current();
-        if (own != null && ++own.exceptions > FREE_EXCEPTIONS) {
+        if (own != null && own.exceptions.charge(thrown)) {
             own.slowNanos += EXCEPTION_NANOS;
         }
     }

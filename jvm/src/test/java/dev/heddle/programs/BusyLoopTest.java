@@ -14,9 +14,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -74,6 +77,39 @@ class BusyLoopTest {
                 do {
                     atomic.get();
                 } while (atomic.get() != 0);
+            }
+            note(System.currentTimeMillis() - startMillis);
+        }));
+    }
+
+    @Test
+    void progressWithinTheJdkIsNotMistakenForWaiting() {
+        assertEquals("0", transcript(() -> {
+            long startMillis = System.currentTimeMillis();
+            AtomicBoolean stop = new AtomicBoolean();
+            BooleanSupplier acquire = new Semaphore(500)::tryAcquire;
+            spinWhile(() -> !stop.get() && acquire.getAsBoolean());
+            ReentrantLock lock = new ReentrantLock();
+            IntStream.range(0, 100).forEach(i -> lock.lock());
+            while (lock.isHeldByCurrentThread()) {
+                lock.unlock();
+            }
+            note(System.currentTimeMillis() - startMillis);
+        }));
+    }
+
+    @Test
+    void aPreallocatedExceptionTakesNoTime() {
+        assertEquals("0", transcript(() -> {
+            long startMillis = System.currentTimeMillis();
+            RuntimeException signal = new RuntimeException();
+            count = 0;
+            while (count < 30_000) {
+                try {
+                    throw signal;
+                } catch (RuntimeException expected) {
+                    count++;
+                }
             }
             note(System.currentTimeMillis() - startMillis);
         }));

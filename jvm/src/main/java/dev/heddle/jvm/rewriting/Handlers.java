@@ -45,6 +45,7 @@ public final class Handlers {
         ITERATE("iterate"),
         CHANGE("change"),
         ATTEMPTED("attempted"),
+        INDIRECT_CALL("indirectCall"),
         TOOK("took"),
         RECOVER("recover"),
         TICK("tick"),

@@ -1,11 +1,13 @@
 package dev.heddle.jvm.rewriting;
 
 import dev.heddle.jvm.lines.BranchProbes;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -31,7 +33,7 @@ final class SideEffects implements Opcodes {
     /** The methods of the standard library that a loop can repeat without making progress. */
     private static final Pattern READ = Pattern.compile("get(Plain|Acquire|Opaque|Count|State|OrDefault|Reference)?"
             + "|is[A-Z]\\w*|contains\\w*|peek\\w*|size|length|sum|compare(To)?|equals|hashCode|valueOf|min|max"
-            + "|(int|long|boolean)Value|requireNonNull|(read|write)Lock|lock|unlock|currentThread|interrupted|yield"
+            + "|(int|long|boolean)Value|requireNonNull|(read|write)Lock|currentThread|interrupted|yield"
             + "|onSpinWait|nanoTime|currentTimeMillis|now|to(Millis|Nanos)");
     /** The methods that change nothing if they return false or null. */
     private static final Pattern ATTEMPT =
@@ -41,7 +43,7 @@ final class SideEffects implements Opcodes {
             "java/util/(concurrent/)?\\w*(Queue|Deque|List|Stack)\\.(poll|take|remove|pop)(First|Last)?");
 
     private enum Effect {
-        NONE, ORDERED_READ, IF_TRUE, IF_NOT_NULL, CHANGE, CATCH
+        NONE, ORDERED_READ, IF_TRUE, IF_NOT_NULL, INDIRECT, CHANGE, CATCH
     }
 
     private final Classes classes;
@@ -84,8 +86,13 @@ final class SideEffects implements Opcodes {
         effects.forEach((instruction, effect) -> {
             if (effect == Effect.CHANGE) {
                 code.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.CHANGE)));
+            } else if (effect == Effect.INDIRECT) {
+                Method handler = handlers.get(Handlers.Fixed.INDIRECT_CALL);
+                code.insertBefore(instruction, Code.of(new InsnNode(ICONST_0), Code.call(handler)));
+                code.insert(instruction, Code.of(new InsnNode(ICONST_1), Code.call(handler)));
             } else if (effect == Effect.CATCH) {
-                code.insert(instruction, Code.call(handlers.get(Handlers.Fixed.RECOVER)));
+                code.insertBefore(
+                        instruction, Code.of(new InsnNode(DUP), Code.call(handlers.get(Handlers.Fixed.RECOVER))));
             } else {
                 InsnList after = Code.of(new InsnNode(effect == Effect.ORDERED_READ ? ICONST_0 : DUP));
                 if (effect == Effect.IF_NOT_NULL) {
@@ -115,16 +122,17 @@ final class SideEffects implements Opcodes {
         }
         for (MethodNode declared : type.methods) {
             if (declared.name.equals(call.name) && declared.desc.equals(call.desc)) {
-                return (declared.access & ACC_NATIVE) == 0 ? Effect.NONE : Effect.CHANGE;
+                return call.getOpcode() == INVOKEINTERFACE ? Effect.INDIRECT
+                        : (declared.access & ACC_NATIVE) == 0 ? Effect.NONE : Effect.CHANGE;
             }
         }
         return effectOf(type.superName, call);
     }
 
-    private static Effect effectOfUnmarked(String owner, MethodInsnNode call) {
+    private Effect effectOfUnmarked(String owner, MethodInsnNode call) {
         boolean lowLevel = LOW_LEVEL.matcher(owner).matches();
         if (!lowLevel && !STANDARD.matcher(owner).matches()) {
-            return owner.equals("java/util/function/BooleanSupplier") ? Effect.NONE : Effect.CHANGE;
+            return owner.equals("java/util/function/BooleanSupplier") ? Effect.INDIRECT : Effect.CHANGE;
         } else if (ATTEMPT.matcher(call.name).matches()) {
             return call.desc.endsWith(")Z") ? Effect.IF_TRUE
                     : call.desc.endsWith(";") ? Effect.IF_NOT_NULL : Effect.CHANGE;
@@ -132,9 +140,16 @@ final class SideEffects implements Opcodes {
             // A test-and-set lock stores the same constant each time.
             boolean idempotent = call.name.equals("getAndSet") && call.getPrevious().getOpcode() == ICONST_1;
             return idempotent ? Effect.ORDERED_READ : Effect.CHANGE;
+        } else if (call.name.equals("lock") || call.name.equals("unlock")) {
+            return calls("lock") && calls("unlock") ? Effect.NONE : Effect.CHANGE;
         } else if (lowLevel && ORDERED_READ.matcher(call.name).matches()) {
             return Effect.ORDERED_READ;
         }
         return READ.matcher(call.name).matches() ? Effect.NONE : Effect.CHANGE;
+    }
+
+    private boolean calls(String name) {
+        return Stream.of(method.instructions.toArray())
+                .anyMatch(instruction -> instruction instanceof MethodInsnNode call && call.name.equals(name));
     }
 }

@@ -17,6 +17,7 @@ public final class IdleDetector {
     private int iterations;
     private boolean probing;
     private boolean polled;
+    private boolean polledInCall;
     private boolean readsClock;
     private boolean stale;
     private long idleNanos;
@@ -66,6 +67,18 @@ public final class IdleDetector {
 
     public void recordPoll() {
         polled = true;
+        polledInCall = true;
+    }
+
+    /**
+     * Records the start or the end of an interface call. The callee may be JDK code, whose side effects are not traced,
+     * so the call counts as one unless the callee is seen to poll.
+     */
+    public void recordIndirectCall(boolean returned) {
+        if (returned && !polledInCall) {
+            recordSideEffect();
+        }
+        polledInCall &= returned;
     }
 
     public void recordClockRead() {
