@@ -36,6 +36,23 @@ public final class KnownBugs {
     private final Path build;
     private final Map<String, TargetClassPath> versions = new HashMap<>();
 
+    /** The outcome of a search, with the number of executions that passed. */
+    record Result(Outcome outcome, int passed) {
+        boolean isFound() {
+            return outcome instanceof Outcome.Violated;
+        }
+
+        boolean isSilent() {
+            return outcome instanceof Outcome.Passed;
+        }
+
+        @Override
+        public String toString() {
+            return isFound() ? "found in execution " + passed
+                    : isSilent() ? "not found in " + passed + " executions" : "stopped by " + outcome;
+        }
+    }
+
     /** @param build the directory with the classes of this module and a directory of jars for each version of Akka */
     KnownBugs(Path build) {
         this.build = build;
@@ -49,9 +66,9 @@ public final class KnownBugs {
                 "%-12s %-20s %-42s %s%n", "report", "scenario", "affected version", "version without the bug");
         List<KnownBug> all = Stream.of(KnownBug.OF_ACTORS, KnownBug.OF_CLUSTERS).flatMap(List::stream).toList();
         for (KnownBug bug : all) {
-            String affected = search.inAffected(bug);
-            String unaffected = search.inUnaffected(bug);
-            allRight &= affected.startsWith("found") && (bug.unaffected() == null || unaffected.startsWith("silent"));
+            Result affected = search.inAffected(bug);
+            Result unaffected = search.inUnaffected(bug);
+            allRight &= affected.isFound() && (bug.unaffected() == null || unaffected.isSilent());
             System.out.printf("%-12s %-20s %-42s %s%n", bug.report(), bug.scenario(),
                     bug.affected() + ": " + affected,
                     bug.unaffected() == null ? "none" : bug.unaffected() + ": " + unaffected);
@@ -59,16 +76,17 @@ public final class KnownBugs {
         System.exit(allRight ? 0 : 1);
     }
 
-    String inAffected(KnownBug bug) throws IOException {
+    Result inAffected(KnownBug bug) throws IOException {
         return search(bug.scenario(), bug.affected(), Map.of());
     }
 
-    String inUnaffected(KnownBug bug) throws IOException {
-        return bug.unaffected() == null ? "" : search(bug.scenario(), bug.unaffected(), bug.remedy());
+    /** Returns null if no version is without the bug. */
+    Result inUnaffected(KnownBug bug) throws IOException {
+        return bug.unaffected() == null ? null : search(bug.scenario(), bug.unaffected(), bug.remedy());
     }
 
-    /** Runs executions until one violates a property, and returns the result as text. */
-    private String search(String scenario, String version, Map<String, String> options) throws IOException {
+    /** Runs executions until one violates a property. */
+    private Result search(String scenario, String version, Map<String, String> options) throws IOException {
         Target target = targets(scenario, version).create(1, NetworkKind.FIFO, List.of(), new TreeMap<>(options));
         FuzzSettings settings = new FuzzSettings(
                 target.workload(), target.clients(), -1, target.faults(), target.preferences().weights());
@@ -81,14 +99,12 @@ public final class KnownBugs {
             for (int i = 0; i < EXECUTIONS; i++) {
                 NumberedExecution execution = new NumberedExecution(SEED, i);
                 Outcome outcome = execution.run(coordinator, settings, StepListener.NONE);
-                if (outcome instanceof Outcome.Violated) {
-                    return "found in execution " + i;
-                } else if (!(outcome instanceof Outcome.Passed)) {
-                    return "stopped by " + outcome;
+                if (!(outcome instanceof Outcome.Passed)) {
+                    return new Result(outcome, i);
                 }
             }
         }
-        return "not found in " + EXECUTIONS + " executions";
+        return new Result(new Outcome.Passed(), EXECUTIONS);
     }
 
     /** Replays the saved schedule of a cluster scenario against the given Akka version. */

@@ -36,10 +36,10 @@ class KnownBugsTest {
     @ParameterizedTest
     @MethodSource("ofActors")
     void actorBugIsFoundOnlyInTheAffectedVersion(KnownBug bug) throws IOException {
-        String affected = SEARCH.inAffected(bug);
-        assertTrue(affected.startsWith("found"), affected);
-        String unaffected = SEARCH.inUnaffected(bug);
-        assertTrue(bug.unaffected() == null || unaffected.startsWith("silent"), unaffected);
+        KnownBugs.Result affected = SEARCH.inAffected(bug);
+        assertTrue(affected.isFound(), affected::toString);
+        KnownBugs.Result unaffected = SEARCH.inUnaffected(bug);
+        assertTrue(bug.unaffected() == null || unaffected.isSilent(), String.valueOf(unaffected));
     }
 
     @ParameterizedTest
