@@ -29,7 +29,7 @@ public final class Tuning {
     /** The length to which postponements are stretched, and the longest gap that a mutation draws. */
     static final int LONG_WAIT_MICROS = 10_000;
     /** The number of longest postponements that are tried in pairs. Its square is the number tried alone. */
-    static final int LONGEST_WAITS = 4;
+    public static final int LONGEST_WAITS = 4;
     /** The number of events in the cache of recovery phases. It does not affect results. */
     public static final int CACHED_EVENTS = 200_000;
 

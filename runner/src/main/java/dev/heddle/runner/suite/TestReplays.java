@@ -1,6 +1,11 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.suite.TestProgram;
@@ -9,7 +14,9 @@ import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.LocalSearch;
 import dev.heddle.minimizer.Step;
+import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.explanation.Replays;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -36,7 +43,27 @@ final class TestReplays implements Experiment, Replays {
         Trial fixed = executor.replay(failing.interleaving().with(List.of()), test);
         passed = fixed.passed(test);
         return fixed.failedAs(failing, test) ? fixed.interleaving()
-                : Interleaving.of(LocalSearch.minimize(this, execution(failing)).schedule());
+                : withOneWait(Interleaving.of(LocalSearch.minimize(this, execution(failing)).schedule()), failing);
+    }
+
+    /**
+     * Tries to replace a preemption and its wait by a wait of one of the steps that follow. Often the preemption only
+     * delays a message that the code was about to send.
+     */
+    private Interleaving withOneWait(Interleaving minimal, Trial failing) {
+        List<Event> events = minimal.deviations();
+        if (events.size() != 2 || !(events.get(0) instanceof Preempt && events.get(1) instanceof Postpone wait)) {
+            return minimal;
+        }
+        List<StepId> steps = new ArrayList<>();
+        executor.replay(minimal, test, (action, world) -> {
+            if (action instanceof Pending step && steps.size() <= Tuning.LONGEST_WAITS
+                    && (!steps.isEmpty() || wait.step().equals(step.id()))) {
+                steps.add(step.id());
+            }
+        });
+        return steps.stream().skip(1).map(step -> minimal.with(List.of(new Postpone(step, wait.micros()))))
+                .filter(single -> executor.replay(single, test).failedAs(failing, test)).findFirst().orElse(minimal);
     }
 
     private Execution execution(Trial trial) {
