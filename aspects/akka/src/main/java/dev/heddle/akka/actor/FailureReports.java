@@ -6,6 +6,7 @@ import akka.actor.ActorInitializationException;
 import akka.actor.ActorKilledException;
 import com.typesafe.config.ConfigException;
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
@@ -40,7 +41,10 @@ final class FailureReports {
         if (!port.faultFree() && StoreOutages.isFromStore(root(thrown)) && StoreOutages.excuse(thrown, port::remark)) {
             return;
         }
-        if (port.faultFree() && isInSettings(thrown, actor)) {
+        Node node = actor.endpoint().node();
+        // Only a restart or a storage fault can have damaged the configuration.
+        boolean intact = port.faultFree() || node.incarnation() == 1 && !node.disk().isFaulty();
+        if (intact && isInSettings(thrown, actor)) {
             // The node's start-up code may hit the same error. Report it in the same way, whichever comes first.
             throw HookError.threw(actor.endpoint().name(), root(thrown), "correct the configuration");
         } else if (actor.isApplication()) {
