@@ -78,7 +78,7 @@ final class Cascade {
                 at = Agenda.later(at, gapNanos());
             }
         }
-        if (limits.rounds() > 1 && settings.commands() < 0 && settings.allows(CommandMove.NAME)) {
+        if (limits.rounds() > 1 && settings.allowsExtraCommands()) {
             surroundWithCommands(times, agenda);
         }
         return lastFaultNanos + aftermathNanos;
@@ -86,13 +86,11 @@ final class Cascade {
 
     /** A system with rounds runs too few executions for commands and faults to coincide by chance. */
     private void surroundWithCommands(List<Long> times, Agenda agenda) {
-        Move commands = new CommandMove(settings.workload(), settings.clients()).allow(Integer.MAX_VALUE);
+        CommandMove commands = new CommandMove(settings.workload(), settings.clients());
         for (long nanos : times) {
             for (int left = rng.nextBetween(0, Profile.MAX_BURST); left > 0; left--) {
-                agenda.add(Agenda.later(nanos, Profile.offsetNanos(Profile.MOMENT_NANOS, rng)), () -> {
-                    int count = commands.count(world);
-                    return Stream.ofNullable(count == 0 ? null : commands.at(world, rng.nextInt(count), rng)).toList();
-                });
+                agenda.add(Agenda.later(nanos, Profile.offsetNanos(Profile.MOMENT_NANOS, rng)),
+                        () -> commands.extra(world, rng));
             }
         }
     }

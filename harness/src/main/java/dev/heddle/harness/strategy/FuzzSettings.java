@@ -1,6 +1,7 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.workload.Workload;
 import java.time.Duration;
 import java.util.Map;
@@ -53,6 +54,11 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
     /** Returns false if the user has set the weight of the move with this name to zero. */
     boolean allows(String move) {
         return weights.getOrDefault(move, 1.0) > 0;
+    }
+
+    /** Returns true if the search may add commands where it wants them, because the user has set no limit. */
+    boolean allowsExtraCommands() {
+        return commands < 0 && allows(CommandMove.NAME);
     }
 
     /** Returns false if the user wants crashed nodes to stay down. */

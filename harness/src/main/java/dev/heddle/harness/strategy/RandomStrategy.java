@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 public final class RandomStrategy implements Strategy {
     private final Rng rng;
     private final FaultTurns turns;
+    private final CommandMove commands;
     /** The moves that are possible in this execution. */
     private Mix.Weighted[] moves;
     /** The weight of each move if it is possible now, otherwise 0. Null before the first choice. */
@@ -42,9 +43,13 @@ public final class RandomStrategy implements Strategy {
     RandomStrategy(FuzzSettings settings, int maxCommands, Rng rng) {
         this.rng = rng;
         turns = new FaultTurns(rng);
-        CommandMove commands = new CommandMove(settings.workload(), settings.clients());
+        commands = new CommandMove(settings.workload(), settings.clients());
         moves = Mix.draw(rng, commands, settings).moves().toArray(Mix.Weighted[]::new);
         commands.allow(settings.commands() >= 0 ? settings.commands() : Math.max(1, rng.nextInt(maxCommands + 1)));
+    }
+
+    CommandMove commands() {
+        return commands;
     }
 
     void orderMessagesBy(Scheduler scheduler) {

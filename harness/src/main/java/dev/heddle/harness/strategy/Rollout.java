@@ -7,6 +7,7 @@ import dev.heddle.harness.host.AppVersion;
 import dev.heddle.harness.host.NodeProcess;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.world.World;
 import java.util.List;
 
@@ -16,6 +17,7 @@ import java.util.List;
  */
 final class Rollout implements PerturbationSource {
     private final FuzzSettings settings;
+    private final CommandMove commands;
     private final Rng rng;
     private final boolean turnsBack;
 
@@ -23,7 +25,8 @@ final class Rollout implements PerturbationSource {
     private Move move = Upgrade.FORWARD;
     private boolean planned;
 
-    Rollout(FuzzSettings settings, Rng rng) {
+    Rollout(FuzzSettings settings, CommandMove commands, Rng rng) {
+        this.commands = commands;
         this.settings = settings;
         this.rng = rng;
         turnsBack = rng.chance(Profile.RARELY) && settings.allows(Upgrade.BACK.name());
@@ -44,6 +47,10 @@ final class Rollout implements PerturbationSource {
         double gapNanos = world.nodes().stream().anyMatch(node -> node.incarnation() > 1)
                 ? settings.rolloutGap().toNanos() + Profile.MOMENT_NANOS.next(rng)
                 : Profile.PERIOD_NANOS.next(rng) / 2;
+        // The round's other commands are often used up before both versions run.
+        for (int i = 0; i < Profile.MAX_BURST && settings.allowsExtraCommands(); i++) {
+            agenda.add(Agenda.later(world.nowNanos(), rng.nextDouble() * gapNanos), () -> commands.extra(world, rng));
+        }
         agenda.add(Agenda.later(world.nowNanos(), gapNanos), () -> {
             planned = false;
             if (move.count(world) == 0 && settings.allows(Upgrade.BACK.name())) {

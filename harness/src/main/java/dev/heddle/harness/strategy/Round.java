@@ -132,7 +132,7 @@ public final class Round implements Strategy {
             aimAtTraffic();
         }
         if (Rollout.isPossible(world, settings) && rng.chance(Profile.MOSTLY)) {
-            sources.add(new Rollout(settings, rng.fork()));
+            sources.add(new Rollout(settings, moves.commands(), rng.fork()));
             recoverAt(limitNanos);
         } else if (!cascades && limits.timed() && settings.workload() != Workload.NONE && rng.chance(Profile.RARELY)) {
             // Many systems serve only some time after their start, and do not signal when.

@@ -10,6 +10,7 @@ import dev.heddle.harness.world.World;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A move that issues client commands. A command goes to a random node or, with a probability drawn for each execution,
@@ -39,6 +40,15 @@ public final class CommandMove extends Move {
     public CommandMove allow(int commands) {
         left = workload == Workload.NONE ? 0 : commands;
         return this;
+    }
+
+    /** Returns a command that does not count towards the limit, or an empty list if none is possible. */
+    public List<Action> extra(World world, Rng rng) {
+        int allowed = left;
+        int count = allow(1).count(world);
+        Action command = count == 0 ? null : at(world, rng.nextInt(count), rng);
+        left = allowed;
+        return Stream.ofNullable(command).toList();
     }
 
     @Override

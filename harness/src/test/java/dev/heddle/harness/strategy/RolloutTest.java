@@ -10,6 +10,7 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +30,8 @@ class RolloutTest {
         bench.world.nodes().forEach(node -> node.deploy(AppVersion.OLD));
         bench.boot();
         Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
-        Rollout rollout =
-                new Rollout(new FuzzSettings(Workload.NONE, 0, 0, Set.of(), Map.of(), minimum), new Rng(seed));
+        Rollout rollout = new Rollout(new FuzzSettings(Workload.NONE, 0, 0, Set.of(), Map.of(), minimum),
+                new CommandMove(Workload.NONE, 0), new Rng(seed));
         List<Long> times = new ArrayList<>();
         while (times.size() < 2) {
             bench.world.nodes().forEach(node -> node.handle((NodeProcess) () -> {}));
