@@ -30,7 +30,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     public record Completeness(boolean shard, Optional<String> lost) {}
 
     private static final String AT_LIMIT =
-            "look for a livelock, which keeps the system from becoming idle, or raise withBound for linearizability";
+            "look for a livelock, which keeps the system from becoming idle, or raise maxSteps for linearizability";
 
     private static final String NOTHING = "the search checked nothing: ";
 

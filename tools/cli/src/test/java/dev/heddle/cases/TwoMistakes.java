@@ -24,7 +24,8 @@ final class TwoMistakes {
     }
 
     Scenario both() {
-        return service().clientsSend(rng -> rng.between(1, 20) == 1 ? "rare" : "frequent");
+        return service().clientsSend(
+                rng -> rng.between(1, 4) > 1 ? "go" : rng.between(1, 20) == 1 ? "rare" : "frequent");
     }
 
     Scenario situations() {
