@@ -192,7 +192,7 @@ class DataRaceTest {
     @Test
     void aConstructorCanBePreempted() {
         assertEquals(Set.of("0", "7"),
-                new Simulation(() -> start("a", EscapesEarly::new)).withPreemptions().distinctTranscripts(300));
+                new Simulation(() -> start("a", EscapesEarly::new)).withPreemptions().distinctTranscripts(1_500));
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -117,11 +118,12 @@ class PreemptionPointsTest {
 
     @Test
     void aBulkUpdateCanBeSeenHalfDoneOnThisJdk() {
-        Set<String> transcripts = new Simulation(() -> {
+        // The number of operations for each entry depends on the JDK.
+        List<String> transcripts = IntStream.rangeClosed(3, 6).boxed().flatMap(occurrence -> new Simulation(() -> {
             Map<Integer, Integer> map = new ConcurrentHashMap<>();
             together(() -> map.putAll(Map.of(1, 1, 2, 2)), () -> note(map.size()));
             note(SimulatedProcess.current().jvm().port().servers().values());
-        }).with("at 0s preempt n1/a at " + PUT + " #3").distinctTranscripts(10);
+        }).with("at 0s preempt n1/a at " + PUT + " #" + occurrence).distinctTranscripts(10).stream()).toList();
         assertTrue(transcripts.contains("1\n[jdk-" + Runtime.version().feature() + "]"), transcripts::toString);
     }
 
