@@ -6,7 +6,6 @@ import akka.actor.ActorInitializationException;
 import akka.actor.ActorKilledException;
 import com.typesafe.config.ConfigException;
 import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
@@ -41,10 +40,7 @@ final class FailureReports {
         if (!port.faultFree() && StoreOutages.isFromStore(root(thrown)) && StoreOutages.excuse(thrown, port::remark)) {
             return;
         }
-        Node node = actor.endpoint().node();
-        // Only a restart or a storage fault can have damaged the configuration.
-        boolean intact = port.faultFree() || node.incarnation() == 1 && !node.disk().isFaulty();
-        if (intact && isInSettings(thrown, actor)) {
+        if (isInSettings(thrown, actor) && hasIntactSettings(actor.endpoint())) {
             // The node's start-up code may hit the same error. Report it in the same way, whichever comes first.
             throw HookError.threw(actor.endpoint().name(), root(thrown), "correct the configuration");
         } else if (actor.isApplication()) {
@@ -74,6 +70,11 @@ final class FailureReports {
     private static boolean isInSettings(Throwable thrown, ActorIdentity actor) {
         return CauseChain.anyMatch(thrown, cause -> cause instanceof ConfigException && !actor.isApplication()
                 || cause instanceof ConfigurationException && !(cause instanceof NoClusterException));
+    }
+
+    /** Returns false if a restart or a storage fault may have damaged the configuration of an actor's node. */
+    private boolean hasIntactSettings(Endpoint actor) {
+        return port.faultFree() || actor != null && actor.node().incarnation() == 1 && !actor.node().disk().isFaulty();
     }
 
     /** Reports an unhandled exception, unless the node is down. */
