@@ -66,7 +66,7 @@ public final class Corruptions {
             constructor.setAccessible(true);
             corrupted.add(constructor.newInstance(values));
         } catch (InvocationTargetException refused) {
-            // The constructor rejects these values.
+            // Skip this variant, because the constructor rejects its values.
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("cannot create a " + type.getName(), e);
         }

@@ -11,14 +11,14 @@ import java.util.List;
 
 /** The methods that rewritten code invokes at preemption points. They report to {@link SharedAccesses}. */
 public final class AccessInstructions {
-    /** The variable of a mock, and the location of a call to it that has no line in the application. */
+    /** The placeholder for a mock's variable name, and for the location of calls from outside the application. */
     private static final String MOCK = "mock";
-    /** The number of array accesses in loops after which a step counts as a computation, which must stay fast. */
+    /** The limit on instrumented array accesses in loops per step. It keeps compute-heavy steps fast. */
     private static final int MAX_LOOP_ACCESSES = 256;
 
-    /** Like {@link SharedAccesses#watching}, for the simulations that are also preempted outside the application. */
+    /** Like {@link SharedAccesses#watching}, but counts only simulations that also preempt library and JDK code. */
     static int watchingInside;
-    /** A thread whose step has reached {@link #MAX_LOOP_ACCESSES}, or null. It only saves that thread a lookup. */
+    /** A thread whose step has reached {@link #MAX_LOOP_ACCESSES}, or null. Cached to avoid a lookup. */
     private static Thread computing;
 
     private AccessInstructions() {}
@@ -64,7 +64,7 @@ public final class AccessInstructions {
         }
     }
 
-    /** Called before a mock handles a call. Each call changes the mock, which records it. */
+    /** Called before a mock handles a call. Every call counts as a write, because mocks record their calls. */
     public static void callMock(Object handler) {
         Spinning.countMockCall();
         SimulatedThread thread = SharedAccesses.watching == 0 ? null : SimulatedThread.current();
@@ -151,7 +151,7 @@ public final class AccessInstructions {
      * Called before a method call on a collection or another object that may be mutable.
      *
      * @param key the first argument if it is an object, or else null
-     * @param owner the class that the call names
+     * @param owner the class named in the call instruction
      */
     public static void use(Object receiver, Object key, String owner, String method, String location) {
         if (SharedAccesses.watching != 0) {

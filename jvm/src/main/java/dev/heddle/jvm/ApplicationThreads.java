@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The threads that the application has started in one process. Unlike {@link Workers}, each has a real thread. */
 public final class ApplicationThreads {
-    /** A thread that has waited more often than this is probably waiting in a loop. */
+    /** The number of waits above which a thread is assumed to be waiting in a loop. */
     private static final int FEW_WAITS = 5;
 
     private final SimulatedProcess process;
@@ -27,7 +27,7 @@ public final class ApplicationThreads {
 
     /** An observer of the application's threads. */
     public interface Listener {
-        /** @param origin the innermost calls with which the current thread starts the new one */
+        /** @param origin the top stack frames of the code that started the thread */
         void started(SimulatedThread thread, String origin);
 
         /** Receives an exception for which the application has no handler. Returns true to hide it from the engine. */
@@ -56,7 +56,7 @@ public final class ApplicationThreads {
         jvm.port.ready(new NamedTask.ThreadStart(thread.owner()), thread::resume);
     }
 
-    /** Hands the current step to a new main thread, which runs on behalf of its node. */
+    /** Starts the node's main thread, which takes over the current step. */
     void startMain(Runnable code) {
         Thread real = new Thread(null, code, "main", 0, false);
         real.setDaemon(false);
@@ -79,7 +79,7 @@ public final class ApplicationThreads {
         return thread;
     }
 
-    /** Called on a thread when its code has ended. */
+    /** Called by a thread just before it terminates. */
     void exit(SimulatedThread thread) {
         try {
             jvm.runDeferred();
@@ -100,7 +100,7 @@ public final class ApplicationThreads {
         jvm.world.threads().leave();
     }
 
-    /** Forgets all threads, because the process has ended. */
+    /** Discards all threads when the process ends. */
     void clear() {
         for (SimulatedThread thread : started) {
             Carrier.remove(thread.carrier);

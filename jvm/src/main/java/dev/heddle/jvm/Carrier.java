@@ -23,7 +23,7 @@ public final class Carrier {
     private static final Entry[] TABLE = new Entry[1 << 12];
 
     final Thread thread;
-    /** The simulation that the thread was first seen in. */
+    /** The simulation that this thread first joined. */
     final SimulatedJvm home;
     /** The simulation, or null while the thread is running outside it. */
     SimulatedJvm jvm;
@@ -31,14 +31,14 @@ public final class Carrier {
     SimulatedThread running;
     /** The simulated thread that occupies this thread, even while it is suspended, or null. */
     SimulatedThread mounted;
-    /** The number of nested class initializers that run once for all processes. */
+    /** The nesting depth of shared class initializers, which run once for all processes. */
     int initializers;
-    /** The value of {@link #running} before the outermost of these initializers. */
+    /** The value of {@link #running} before the outermost shared initializer began. */
     SimulatedThread beforeInitializers;
     /** The initializer that the thread is running for one process, or null. */
     Initialization initialization;
 
-    /** The process whose files an observer is accessing, or null. */
+    /** The process whose files the engine or a property is currently accessing, or null. */
     SimulatedProcess visited;
 
     private record Entry(Carrier carrier, Entry next) {}
@@ -81,7 +81,7 @@ public final class Carrier {
         return running != null || initialization != null && process().node() != null ? process() : visited;
     }
 
-    /** Records that the running code has read something that differs between processes. */
+    /** Records that the running code has read process-specific state. */
     public void dependsOnProcess() {
         if (initialization != null) {
             initialization.dependsOnProcess = true;

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The {@linkplain Variable variables} of one class, for which each process has its own cells; see {@link StaticFields}.
- * Several simulations can use a class at once.
+ * The per-process storage for the static fields of one class; see {@link Variable} and {@link StaticFields}. Several
+ * simulations can use a class at once.
  *
  * <p>Each process runs the class's initializer for itself. If the variables turn out to be constants, later processes
  * skip the initializer and share the cells, so that immutable objects keep their identity.
@@ -51,23 +51,23 @@ final class ClassStatics {
     private final int[] firstOfConstant;
     /** The nearest superclass with per-process static fields, or null. */
     private final ClassStatics parent;
-    /** Null if the class itself has no per-process static fields. */
+    /** The class's static initializer, or null if the class itself has no per-process static fields. */
     private final MethodHandle initializer;
     private final InitializerLock initializerLock;
     /** The cells that all processes share, or null. */
     private volatile Object[] constantCells;
-    /** True if a variable can change, or if an initializer run depended on its process. */
+    /** True if the field values can differ between processes, because they are mutable or depend on process state. */
     private volatile boolean differs;
     /** True if a variable, or an object reachable from it, can change. */
     private volatile boolean mutable;
-    /** The cells that code outside of a simulation sees: those of the most recently started initializer. */
+    /** The field storage visible outside of a simulation. It belongs to the most recently started initializer. */
     private volatile Object[] latestCells;
-    /** The number of initializer runs that have started and whose values may still become constants. */
+    /** The number of initializer runs in progress whose results may yet prove to be constants. */
     private int undecidedRuns;
 
     private ClassStatics(Class<?> type) {
         this.type = type;
-        // Each use of a static field hashes this object, which is slow until its header holds a hash.
+        // Compute the identity hash eagerly, because every static field access needs it.
         IdentityHashes.assign(this, hashCode());
         isOfDatabase = SpecialCase.EMBEDDED_DATABASE.appliesTo(type.getName()) && !Driver.class.isAssignableFrom(type);
         Class<?> superclass = type.getSuperclass();
@@ -339,7 +339,7 @@ final class ClassStatics {
         return this == other;
     }
 
-    /** Returns a hash that does not use up one of a process's identity hashes. */
+    /** Returns a hash code without consuming a value from the process's identity hash sequence. */
     @Override
     public int hashCode() {
         return type.getName().hashCode();

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 
 /** A check for objects that never change, and that all processes can therefore share. */
 final class Constants {
-    /** Larger structures, and those with cycles, count as mutable. */
+    /** The maximum number of objects to visit. Larger structures, and those with cycles, count as mutable. */
     private static final int MAX_OBJECTS = 10_000;
     private static final int MAX_DEPTH = 50;
 
-    /** The objects that were visited. A set would give them identity hashes. */
+    /** The objects visited so far. Not a set, because that would assign identity hashes to them. */
     private final List<Object> visited = new ArrayList<>();
     private int depth;
 

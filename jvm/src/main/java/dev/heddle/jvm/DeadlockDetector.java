@@ -47,7 +47,7 @@ final class DeadlockDetector {
         }
     }
 
-    /** Returns the cycle of waits without a timeout that begins with a thread, or an empty list. */
+    /** Returns the wait-for cycle that starts at a thread, ignoring timed waits, or an empty list. */
     private List<SimulatedThread> cycle(SimulatedThread thread) {
         List<SimulatedThread> cycle = new ArrayList<>(List.of(thread));
         SimulatedThread next = awaitedBy(thread);

@@ -40,7 +40,7 @@ final class Frames {
     /** The methods in which the threads of the JDK's pools and timers wait for a task. */
     private static final List<String> IDLE = List.of("java.util.concurrent.ThreadPoolExecutor.getTask",
             "java.util.concurrent.ForkJoinPool.awaitWork", "java.util.TimerThread.mainLoop");
-    /** Enough calls to tell the users of a helper method apart. */
+    /** The number of stack frames needed to distinguish the callers of a helper method. */
     private static final int INNERMOST_CALLS = 4;
 
     private Frames() {}
@@ -145,7 +145,7 @@ final class Frames {
         return IS_LOCKING.get(type);
     }
 
-    /** Returns the application's innermost line on the calling thread. */
+    /** Returns the source location of the calling thread's topmost application frame. */
     static Note.Site site(Predicate<String> isApplication) {
         return SimulatedJvm.outside(() -> {
             StackTraceElement[] stack = new Throwable().getStackTrace();
@@ -156,7 +156,7 @@ final class Frames {
         });
     }
 
-    /** Returns the application's innermost line outside of the mocked method that is being called. */
+    /** Returns the source location in the application from which the mocked method was called. */
     static Optional<String> callerOfMock(Predicate<String> isApplication) {
         return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames
                 .takeWhile(frame -> frame.getDeclaringClass() != Workers.class)
@@ -167,7 +167,7 @@ final class Frames {
                 .findFirst().map(Frames::location)));
     }
 
-    /** Returns the line that has called {@code wait}, {@code await} or {@code park}, if it is the application's. */
+    /** Returns the location of the application's call to {@code wait}, {@code await} or {@code park}, if any. */
     static Optional<String> callerOfWait(Predicate<String> isApplication) {
         return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames
                 .dropWhile(frame -> SpecialCase.SHARED_BY_HEDDLE.appliesTo(frame.getClassName())
@@ -193,8 +193,8 @@ final class Frames {
     }
 
     /**
-     * Returns the name by which the application knows a method. The replacements for {@code wait} and {@code notify}
-     * have different names, because the methods of {@code Object} are final.
+     * Returns the original name of an intercepted method. The replacements for {@code wait} and {@code notify} have
+     * different names, because the methods of {@code Object} are final.
      */
     private static String calleeOf(StackTraceElement frame) {
         return frame.getClassName().equals(WaitCalls.class.getName())

@@ -65,7 +65,7 @@ public final class FutureCalls {
         }
     }
 
-    /** Returns false for a library's own task, and for the usual ways in which a task is stopped. */
+    /** Returns false for library tasks, and for exceptions that merely signal that a task was stopped. */
     private static boolean isOfApplication(Throwable thrown, SimulatedProcess process) {
         return !CauseChain.anyMatch(thrown, FutureCalls::stopsTask) && SimulatedJvm.outside(() -> Frames
                 .own(thrown.getStackTrace()).map(StackTraceElement::getClassName).anyMatch(process::isApplication));

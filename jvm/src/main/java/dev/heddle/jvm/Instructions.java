@@ -182,7 +182,7 @@ public final class Instructions {
         }
     }
 
-    /** Called at a source location that shows whether a busy-wait loop has made progress. */
+    /** Called at the source locations that are used to detect progress in a busy-wait loop. */
     public static void pass(int location) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
@@ -211,7 +211,7 @@ public final class Instructions {
         attempted(true);
     }
 
-    /** Called after an operation such as a compare-and-set, which only polls unless it succeeds. */
+    /** Called after an operation such as a compare-and-set, which counts as polling if it fails. */
     public static void attempted(boolean succeeded) {
         Spinning spinning = Tracing.isRequested() ? Spinning.current() : null;
         if (spinning != null) {

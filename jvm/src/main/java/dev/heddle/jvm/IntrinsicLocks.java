@@ -11,7 +11,7 @@ import java.util.List;
  * releasing a lock needs no interception.
  */
 final class IntrinsicLocks {
-    /** The number of recorded locks at which a thread forgets those that it has released. */
+    /** The size at which released locks are pruned from a thread's list. */
     private static final int PRUNE_EVERY = 32;
 
     /** The suspended threads that hold locks. */

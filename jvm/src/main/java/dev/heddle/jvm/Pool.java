@@ -182,7 +182,7 @@ public final class Pool implements Executor {
     public abstract static class Job {
         /** The pool in which the job waits, or null. */
         Pool pool;
-        /** The result of {@link #next} that the engine can choose now, or null while no thread is free. */
+        /** The event from {@link #next} that is currently offered to the scheduler, or null while no thread is free. */
         Pending offered;
         final Runnable turn = () -> pool.run(this);
         final Runnable work = this::run;

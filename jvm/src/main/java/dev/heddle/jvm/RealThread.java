@@ -15,7 +15,7 @@ final class RealThread implements ExecutionThreads.Waiter {
     private static final long INHERITABLE = Memory.offset(Thread.class, "inheritableThreadLocals");
     private static final long INTERRUPTED = Memory.offset(Thread.class, "interrupted");
     private static final Method START = method(Thread.class, "start0");
-    /** Null if thread groups do not track their threads, as in Java 19 and later. */
+    /** The methods that remove a thread from its group, or null on Java 19 and later, which do not need them. */
     private static final Method START_FAILED = method(ThreadGroup.class, "threadStartFailed", Thread.class);
     private static final Method TERMINATED = method(ThreadGroup.class, "threadTerminated", Thread.class);
     private static final long GROUP = TERMINATED == null ? 0 : Memory.offset(Thread.class, "group");
@@ -53,7 +53,7 @@ final class RealThread implements ExecutionThreads.Waiter {
         }
     }
 
-    /** Lets a worker take over the calling thread. */
+    /** Runs a simulated pool worker on the calling thread. */
     void borrow(Carrier carrier) {
         borrowed = true;
         simulated.carrier = carrier;

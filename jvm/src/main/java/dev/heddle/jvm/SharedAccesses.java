@@ -44,7 +44,7 @@ final class SharedAccesses {
     private final ConcurrentObjects threadSafe = new ConcurrentObjects(SimulatedJvm::outside);
     private final SimulatedJvm jvm;
     private final Preemptions preemptions;
-    /** The races found in this execution. A loop can hit the same race many times during a preemption. */
+    /** The races found in this execution. Used to report each race only once. */
     private final Set<List<Object>> reported = new HashSet<>();
     private boolean concurrent;
     private boolean enabled;
@@ -185,8 +185,8 @@ final class SharedAccesses {
     }
 
     /**
-     * Called after a thread has created an object. Creation counts as a write, so the first use by another thread
-     * stands out.
+     * Called after a thread has created an object. Creation counts as a write, so the first use by another thread is
+     * detected as a conflict.
      */
     void created(SimulatedThread thread, Object object, String location) {
         Object target = unsafe.behind(object);
@@ -313,7 +313,7 @@ final class SharedAccesses {
         return isWatched(thread) && thread.spinning.sampler.admits(location);
     }
 
-    /** Returns true if a schedule could preempt a thread now, whether or not this one does. */
+    /** Returns true if a schedule could preempt a thread now, even if the current schedule does not. */
     boolean canInterleave(SimulatedThread thread) {
         return concurrent && thread.atomic == 0 && canRunBesideOthers(thread);
     }

@@ -81,7 +81,7 @@ public final class ShutdownHooks {
                 try {
                     hook.join();
                 } catch (InterruptedException ignored) {
-                    // The JVM also keeps waiting.
+                    // Ignore the interrupt and keep waiting, as the JVM does.
                 }
             }
         }

@@ -29,7 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The processes and threads of one world. Only one of their threads runs at any time. */
+/** The simulated JVM, which holds the processes and threads of all nodes. Only one thread runs at any time. */
 public final class SimulatedJvm {
     final World world;
     final Port port;
@@ -60,7 +60,7 @@ public final class SimulatedJvm {
     private final Deque<Runnable> backlog = new ArrayDeque<>();
 
     /**
-     * Creates the JVM of a world.
+     * Creates a simulated JVM.
      *
      * @param loader the default class loader for processes
      * @param statics the static state until {@link #reset} is called
@@ -222,7 +222,7 @@ public final class SimulatedJvm {
         return any;
     }
 
-    /** Runs code as an {@linkplain Carrier observer}. */
+    /** Runs code that inspects the simulation without affecting it; see {@link Carrier}. */
     public <T> T observe(Supplier<T> code) {
         Thread thread = Thread.currentThread();
         Carrier known = Carrier.of(thread);
@@ -249,7 +249,7 @@ public final class SimulatedJvm {
         }
     }
 
-    /** Runs a {@code Runnable} as an observer. */
+    /** Like {@link #observe}, for code without a result. */
     public void runObserving(Runnable code) {
         observe(() -> {
             code.run();
@@ -258,7 +258,7 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Runs observer code against a node's files.
+     * Runs engine or property code with access to a node's files.
      *
      * @throws IllegalArgumentException if there is no such node
      */
@@ -366,7 +366,7 @@ public final class SimulatedJvm {
     }
 
     /**
-     * Clears the state of the previous execution, whose nodes have all been abandoned.
+     * Clears the state of the previous execution. All its threads must have terminated.
      *
      * @param statics the static state of the {@link #background} process from now on
      */

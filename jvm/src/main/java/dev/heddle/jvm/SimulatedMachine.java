@@ -32,7 +32,7 @@ public final class SimulatedMachine {
         this.node = node;
     }
 
-    /** Returns a seed for everything that differs between machines. */
+    /** Returns the seed from which machine-specific values are derived. */
     public long seed() {
         // The results of background work outlive the execution, so they must not depend on its seed.
         return node == null ? 0 : Mix64.mix(jvm.world.seed(), node.index());
@@ -76,7 +76,7 @@ public final class SimulatedMachine {
 
     /** The locale and the time zone with which a JVM starts. */
     public record Region(Locale locale, TimeZone zone) {
-        /** The region of a scenario's processes, on every machine. */
+        /** The locale and time zone of scenario processes, regardless of the host. */
         public static final Region FIXED = of("en-US", "UTC");
 
         /** Returns the region with a language tag such as {@code de-CH}, and a zone such as {@code Europe/Zurich}. */
@@ -84,9 +84,7 @@ public final class SimulatedMachine {
             return new Region(Locale.forLanguageTag(languageTag), TimeZone.getTimeZone(zoneId));
         }
 
-        /**
-         * Returns the region for existing tests: the fixed one, unless this JVM's flags or {@code TZ} specify another.
-         */
+        /** Returns the locale and time zone for existing tests, which JVM flags or {@code TZ} can override. */
         public static Region ofBuild() {
             return SimulatedJvm.outside(() -> {
                 List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();

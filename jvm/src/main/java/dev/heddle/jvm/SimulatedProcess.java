@@ -33,7 +33,7 @@ public final class SimulatedProcess {
     final ApplicationThreads threads;
     private final List<Runnable> resources = new ArrayList<>();
     private final List<Runnable> onKill = new ArrayList<>();
-    /** The suspended threads that may be in an idle loop, and have seen all changes so far. */
+    /** The suspended threads that may be busy-waiting, and have already observed all writes by other threads. */
     final List<Spinning> probing = new ArrayList<>();
     LeftoverThreads leftovers = new LeftoverThreads();
     StaticState statics;
@@ -358,7 +358,7 @@ public final class SimulatedProcess {
         }
     }
 
-    /** Runs code as an observer of this process. */
+    /** Runs code that inspects this process without affecting the execution. */
     public <T> T observe(Supplier<T> code) {
         SimulatedProcess before = jvm.observed;
         jvm.observed = this;

@@ -29,9 +29,9 @@ import java.util.concurrent.ThreadPoolExecutor;
  */
 public final class SimulatedThread {
     static final long FOREVER = Long.MAX_VALUE;
-    /** Linux's timer slack. A loop of shorter waits would take many steps in which almost no time passes. */
+    /** The minimum wait, equal to Linux's timer slack. It keeps loops of tiny waits from taking too many steps. */
     private static final long SHORTEST_WAIT_NANOS = 50_000;
-    /** A wait of more than 70 years counts as infinite, because its deadline could overflow. */
+    /** The maximum finite wait, about 70 years. Longer waits count as infinite, to avoid deadline overflow. */
     private static final long LONGEST_WAIT_NANOS = FOREVER / 4;
 
     /** The state of a thread, including why it is waiting. */
@@ -61,11 +61,11 @@ public final class SimulatedThread {
     boolean inWait;
     /** True if the last call to {@code wait} was ended by a notification. */
     boolean notified;
-    /** The message, timer or task that the thread was handling when it was last suspended. */
+    /** The message, timer or task that the thread was processing when it was last suspended. */
     Pending handled;
     /** The number of nested calls to {@link #withoutPreemption}. */
     int atomic;
-    /** The access before which the thread is preempted, or null. */
+    /** The pending memory access at which the thread was preempted, or null. */
     Access nextAccess;
     long preemptedAtStep;
     /** The number of array accesses in loops that were preemption points in the current step. */
@@ -74,7 +74,7 @@ public final class SimulatedThread {
     boolean atInnerPoint;
     /** The number of times that the thread has been suspended. */
     int suspensions;
-    /** The suspension for which the {@link DeadlockDetector} has armed a timer. */
+    /** The value of {@link #suspensions} when the {@link DeadlockDetector} last armed a timer. */
     int watchedAt;
     /** True if the pool has added a compensating thread while this thread waits. */
     boolean replaced;
@@ -251,7 +251,7 @@ public final class SimulatedThread {
         suspend();
     }
 
-    /** Records that the thread reads a clock, which it may do in order to busy-wait. */
+    /** Records a clock read, which may be part of a busy-wait loop. */
     public void readsClock() {
         spinning.countClockRead();
     }
@@ -274,7 +274,7 @@ public final class SimulatedThread {
         process.jvm.port.ready(new NamedTask(owner, Deviations.RESUME, false), this::resume);
     }
 
-    /** Moves the thread's timeout forward, unless it is due within the given time. */
+    /** Shortens the thread's remaining timeout to at most the given time. */
     void wakeWithin(long nanos) {
         Port port = process.jvm.port;
         if (timeout != null && timeout.deadlineNanos() > port.nowNanos() + nanos && port.cancel(timeout)) {
@@ -318,7 +318,7 @@ public final class SimulatedThread {
 
     private void suspend() {
         SimulatedJvm jvm = process.jvm;
-        // The thread leaves the simulation first, so that the locks which the JDK takes from here on do not count.
+        // Leave the simulation first, so that the JDK's own locking below is not intercepted.
         carrier.jvm = null;
         carrier.running = null;
         try {

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The busy-wait detector. It charges a thread simulated time for loop iterations, so that a loop which waits
- * for the clock or for another thread eventually terminates. The charges are at most ten times what the operations take
- * on a real machine, apart from the first pauses of {@link #giveWay}.
+ * The busy-wait detector. It charges a thread simulated time for loop iterations, so that a loop which waits for the
+ * clock or for another thread eventually terminates. The charges are at most ten times what the operations take on a
+ * real machine, apart from the first pauses of {@link #giveWay}.
  *
- * <p>An {@linkplain IdleDetector idle loop} need not earn its time. It pauses until another thread of its process has
- * run, or for a fraction of its wait so far if it reads a clock.
+ * <p>An {@linkplain IdleDetector idle loop} is fast-forwarded instead. It pauses until another thread of its process
+ * has run, or for a fraction of its wait so far if it reads a clock.
  */
 final class Spinning {
     /** The cost of an operation that may be polling for a change, and the cost of reading a clock. */
@@ -26,12 +26,12 @@ final class Spinning {
     static final int YIELD_NANOS = 5_000;
     /** The cost of {@link Thread#start}. */
     private static final int START_NANOS = 1_000;
-    /** The costs of the slow operations, which capture a stack trace. Only loops without a counter pay them. */
+    /** The simulated cost of operations that capture a stack trace. Applies only in loops without a counter. */
     private static final int EXCEPTION_NANOS = 10_000;
     private static final int MOCK_NANOS = 100_000;
-    /** The ratio of these costs to the real ones. A loop that drains a queue will end, so it pays the real ones. */
+    /** The ratio of simulated to real costs. Not applied to loops that drain a queue, because they terminate anyway. */
     private static final int OVERCHARGE = 10;
-    /** The cost of any loop iteration in a thread that an earlier test left behind. */
+    /** The simulated cost of a loop iteration in a thread leaked by an earlier test. */
     private static final int LEFTOVER_NANOS = 5;
 
     /** The accumulated cost at which a thread first pauses, and the pause length for a thread that yields. */
@@ -42,7 +42,7 @@ final class Spinning {
     private static final long HANDOFF_NANOS = 1_000;
     /** If no work arrives during a handoff pause, the next pause is longer by 1/N, where N is this number. */
     private static final int HANDOFF_GROWTH = 16;
-    /** A loop that passes more source locations than this counts as working rather than waiting. */
+    /** The maximum number of source locations in a busy-wait loop. A larger loop is assumed to do real work. */
     private static final int LONGEST_WAITING_LOOP = 10;
     /** The number of source locations recorded right after a pause, to detect whether the loop reacted to a change. */
     private static final int REACTION = 32;
@@ -59,7 +59,7 @@ final class Spinning {
     private static final int MAX_EMPTY_SELECTS = 10;
     final IdleDetector idle = new IdleDetector();
     final LoopSampler sampler = new LoopSampler();
-    /** True if the thread has taken an item from a queue since it last paid for slow operations. */
+    /** True if the thread has taken an item from a queue since it was last charged for slow operations. */
     boolean draining;
     private final SimulatedThread thread;
     private final CaughtExceptions exceptions = new CaughtExceptions();
@@ -71,7 +71,7 @@ final class Spinning {
 
     private long pausedNanos;
 
-    /** The part of {@link #pausedNanos} since another spinning thread last let this thread advance. */
+    /** The time spent paused since this thread last made progress in a handoff with another spinning thread. */
     private long waitedNanos;
 
     private long lastPauseNanos;
@@ -127,7 +127,7 @@ final class Spinning {
     void beginRunning() {
         thread.process.probing.remove(this);
         World world = thread.process.jvm.world;
-        // A test need not watch a loop again until another thread could run during a preemption.
+        // In a test, a long loop needs no preemption points until another thread is able to run.
         if (!pausing || !world.deviations().areEnabled() || world.model().hasWorkSoon()) {
             sampler.forgetVisits();
         }
@@ -201,12 +201,12 @@ final class Spinning {
         return Math.min(nanos, idle.isStale() ? reactionNanos() : LONGEST_PAUSE_NANOS);
     }
 
-    /** Returns the time that an idle loop takes to see a change. It grows, so that not every step wakes the thread. */
+    /** Returns the delay before an idle loop notices a change. The delay grows over time, to limit wake-ups. */
     private long reactionNanos() {
         return Math.max(HANDOFF_NANOS, Math.min(GIVE_WAY_NANOS, idle.idleNanos() / PRECISION));
     }
 
-    /** Records an iteration of any loop. A leftover thread must let the test run even if it never polls. */
+    /** Records a loop iteration. Threads leaked by earlier tests are charged, so they cannot starve this test. */
     void repeat() {
         if (thread.membership.isLeftover()) {
             spend(LEFTOVER_NANOS);
@@ -229,7 +229,7 @@ final class Spinning {
         }
     }
 
-    /** Charges the thread between two iterations, so that it does not always pause while it holds a lock. */
+    /** Charges accumulated costs between iterations, when the thread is less likely to hold a lock. */
     private void payForSlowOperations() {
         if (slowNanos == 0) {
             return;
@@ -262,7 +262,7 @@ final class Spinning {
         }
     }
 
-    /** Charges the thread for an operation. */
+    /** Adds the simulated cost of an operation to the thread's running time. */
     void spend(long nanos) {
         if (!canPause()) {
             return;
@@ -294,7 +294,7 @@ final class Spinning {
         }
     }
 
-    /** Charges the thread for starting another. It holds a JDK lock at this point, so it pauses at its next poll. */
+    /** Charges the cost of {@link Thread#start}. Any pause is deferred, because the caller holds a JDK lock. */
     void countThreadStart() {
         if (canPause()) {
             owedNanos += START_NANOS;
@@ -372,7 +372,7 @@ final class Spinning {
             waitedNanos += nanos;
             dueNanos = nextPause(FIRST_PAUSE_NANOS);
             if (thread.membership.isLeftover()) {
-                // After a second, the thread gets less and less of its processor, down to a tenth.
+                // After one second, gradually throttle the thread to a tenth of a CPU.
                 dueNanos = Math.min(dueNanos, LONGEST_PAUSE_NANOS / 10);
             }
             sleep(nanos);

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * and thread names.
  */
 public final class StaticState {
-    /** The state after the scenario was defined, or null if this is that state. */
+    /** The parent state in which the scenario was defined, or null for the parent itself. */
     final StaticState defined;
     final Map<ClassStatics, Initialization> classes = new HashMap<>();
     /** The identity hashes of the application's objects. */
@@ -75,7 +75,7 @@ public final class StaticState {
         return seed.getAsLong();
     }
 
-    /** Returns 64 random bits for an observer. */
+    /** Returns 64 random bits for code that must not affect the execution. */
     long drawAside() {
         return Mix64.mix(seed(), ++observedDraws);
     }

@@ -203,7 +203,7 @@ public final class ThreadCalls {
             return target.getId();
         }
         SimulatedThread thread = SimulatedThread.on(target);
-        // An observer runs on whichever thread is idle, so all observers have the same id.
+        // Engine and property code runs on any idle thread, so it always gets the same thread id.
         return thread == null && target == carrier.thread
                 ? 1
                 : carrier.process().statics.threadId(thread == null || thread.isApplicationThread() ? target : thread);

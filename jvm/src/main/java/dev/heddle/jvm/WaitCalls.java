@@ -50,7 +50,7 @@ public final class WaitCalls {
         thread.blocker = null;
     }
 
-    /** Returns true if the wait that the calling thread is about to begin returns at once, for no reason. */
+    /** Returns true if the calling thread's next wait should end immediately with a spurious wake-up. */
     public static boolean wakesSpuriously() {
         SimulatedThread thread = SimulatedThread.current();
         Deviations deviations = thread == null ? null : thread.process.jvm.world.deviations();
@@ -110,7 +110,7 @@ public final class WaitCalls {
         }
     }
 
-    /** Keeps an observer out of the queue of a lock that a suspended thread holds. */
+    /** Prevents engine and property code from blocking on a lock held by a suspended thread. */
     @Intercept.BeforeBody({"java.util.concurrent.locks.AbstractQueuedSynchronizer.acquireShared",
         "java.util.concurrent.locks.AbstractQueuedSynchronizer.acquire"})
     public static void beforeQueueing(AbstractQueuedSynchronizer lock, int count) {

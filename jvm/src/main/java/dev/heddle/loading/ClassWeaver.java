@@ -43,7 +43,7 @@ final class ClassWeaver {
 
         /** Adds the woven class and the classes generated for it to the results, and extends its dependencies. */
         synchronized void weave(String name, Map<String, byte[]> results, Set<String> dependencies) {
-            // The weaver remembers this class too, and will not ask for it.
+            // The weaver caches this class too, and will not look it up again.
             lookedUp.add(name.replace('.', '/'));
             generated.clear();
             try {

@@ -22,9 +22,9 @@ final class JoinPoints {
 
     private final List<JoinPoint> all = new ArrayList<>();
     private final List<JoinPoint> required = new ArrayList<>();
-    /** The values of {@link Advises#implementing}, with slashes. */
+    /** The values of {@link Advises#implementing}, as internal names. */
     private final List<String> interfaces = new ArrayList<>();
-    /** The values of {@link Advises#countersIn}, with slashes. */
+    /** The values of {@link Advises#countersIn}, as internal names. */
     private final List<String> withCounters = new ArrayList<>();
 
     /**

@@ -22,7 +22,7 @@ enum Library {
     /** A description of the supported versions. */
     final String supported;
 
-    /** The package of its classes, with slashes. */
+    /** The library's root package, as an internal name. */
     final String directory;
     private final String versionPrefix;
     /** The newest version that Heddle is tested with. */
@@ -97,7 +97,7 @@ enum Library {
         }
     }
 
-    /** Returns a remark if the version on a classpath is newer than those that Heddle is tested with. */
+    /** Returns a warning if the version on a classpath is newer than those that Heddle is tested with. */
     Optional<String> remark(ClassPath classPath) {
         String version = version(classPath);
         return Optional.of(title + " " + version + " is newer than " + newest + ", the latest version that Heddle is"

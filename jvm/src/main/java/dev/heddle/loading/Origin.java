@@ -10,15 +10,15 @@ import java.util.jar.JarFile;
  * Classes that the engine and a scenario exchange must be defined once, by the parent loader.
  */
 enum Origin {
-    /** The JDK if it has the class, otherwise the classpath. */
+    /** Loaded from the JDK if present there, otherwise from the classpath. */
     PLATFORM_FIRST,
-    /** The parent if it has the class, otherwise the classpath. */
+    /** Loaded by the parent loader if possible, otherwise from the classpath. */
     PARENT_FIRST,
-    /** The target's loader, from the bytes that the parent holds, so that Heddle's class links to the target's Akka. */
+    /** Defined by the target's loader from the parent's class file, so that the class links to the target's Akka. */
     REDEFINED,
-    /** The classpath only. */
+    /** Loaded only from the classpath. */
     CLASS_PATH_ONLY,
-    /** The classpath if it has the class, otherwise the parent. */
+    /** Loaded from the classpath if present there, otherwise by the parent loader. */
     CLASS_PATH_FIRST;
 
     /** Returns true if a class comes from the classpath whenever the classpath has it. */

@@ -62,9 +62,9 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     private volatile List<URL> manifests;
 
     TargetClassLoader(ClassPath classPath, Purpose purpose, ClassLoader parent, Path cache) {
-        // A name would appear in every stack trace, where some tests look for class names.
+        // The loader is unnamed, because its name would appear in stack traces, which some tests inspect.
         super(parent);
-        // Without this call, the JVM flags would decide, and the same seed could produce a different execution.
+        // Set the assertion status explicitly, so that an execution does not depend on the JVM's flags.
         setDefaultAssertionStatus(true);
         IdentityHashes.assignToModuleOf(this);
         this.classPath = classPath;

@@ -207,7 +207,7 @@ public final class TargetClassPath implements AutoCloseable {
         }
     }
 
-    /** Returns a remark if the library is newer than the versions that Heddle is tested with. */
+    /** Returns a warning if the library is newer than the versions that Heddle is tested with. */
     public Optional<String> remark() {
         return library == null ? Optional.empty() : library.remark(classPath);
     }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Lists everything pending in a world: messages by sender and receiver, then timers, then work inside the nodes. */
+/** Lists all pending events: messages by sender and receiver, then timers, then work inside the nodes. */
 final class PendingList {
     private static final Comparator<Endpoint> BY_NODE = Comparator.<Endpoint>comparingInt(
             e -> e.node() == null ? Integer.MAX_VALUE : e.node().index())

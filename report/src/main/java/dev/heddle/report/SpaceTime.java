@@ -29,10 +29,10 @@ import java.util.stream.Stream;
 
 /** An execution as a space-time diagram (Lamport 1978): a lane for each client and node, and steps on the lanes. */
 public final class SpaceTime {
-    /** Longer messages are shown by their kind only. */
+    /** The maximum length of a message that is shown in full. Longer messages are shown by their kind only. */
     private static final int LONGEST_SHOWN = 24;
 
-    /** Client 10 comes after client 9. */
+    /** The order of client names, which is numeric: client 10 comes after client 9. */
     private static final Comparator<String> BY_NAME =
             Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 

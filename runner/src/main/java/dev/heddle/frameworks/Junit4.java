@@ -18,13 +18,13 @@ import org.junit.runner.notification.Failure;
 import org.junit.runner.notification.RunListener;
 import org.junit.runners.JUnit4;
 
-/** JUnit 4, with its runners. MUnit is one of them. */
+/** The adapter for JUnit 4 and its runners, including MUnit. */
 final class Junit4 implements TestFramework {
     @Override
     public boolean hasTests(Class<?> type) {
         RunWith runner = runWith(type);
         if (runner != null) {
-            // A suite only repeats other classes, and ScalaTest runs better through sbt's interface.
+            // Skip suites, which only list other classes, and ScalaTest, which runs through sbt's test interface.
             String name = runner.value().getName();
             return !name.equals("org.junit.runners.Suite") && !name.startsWith("org.scalatest");
         }

@@ -184,7 +184,7 @@ final class PlatformEngine implements TestFramework {
 
         @Override
         public void reportingEntryPublished(TestDescriptor descriptor, ReportEntry entry) {
-            // Reports have no place for these entries.
+            // Ignored, because Heddle's reports do not include these entries.
         }
     }
 }

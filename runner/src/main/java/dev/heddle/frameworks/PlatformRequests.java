@@ -73,7 +73,7 @@ final class PlatformRequests {
         try {
             List<Object> arguments = new ArrayList<>(List.of(root, listener, parameters));
             if (create == null) {
-                // Before version 1.9, there was only the constructor.
+                // Before JUnit Platform 1.9, there is no factory method, so use the constructor.
                 return ExecutionRequest.class.getConstructor(
                         TestDescriptor.class, EngineExecutionListener.class, ConfigurationParameters.class)
                         .newInstance(arguments.toArray());

@@ -13,6 +13,6 @@ public interface RunListener {
     /** Called before work that takes seconds and reports no progress. */
     default void begins(String work) {}
 
-    /** Called with a remark that is not part of the result. */
+    /** Called with an informational message that is not part of the result. */
     default void note(String message) {}
 }

@@ -17,7 +17,7 @@ public final class ScenarioSource implements TargetSource {
     /** The class loaders available for reuse between scenarios, or null if this source uses only its own. */
     private final Queue<TargetClassPath> spare;
     private final TargetFactory factory;
-    /** Null once the classes have been released or closed. */
+    /** The scenario's classpath, or null once it has been released or closed. */
     private TargetClassPath targetPath;
 
     /**

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /** The current activity of a run, which subclasses print to a terminal or a log. Thread-safe. */
 public class StatusDisplay implements AutoCloseable {
-    /** Work that takes less time than this is shown without its duration. */
+    /** The minimum duration of work for which the elapsed time is shown. */
     protected static final long BRIEF_SECONDS = 2;
 
     private final LongSupplier clock;

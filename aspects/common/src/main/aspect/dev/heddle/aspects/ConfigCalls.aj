@@ -27,8 +27,8 @@ public aspect ConfigCalls {
     }
 
     /**
-     * Skips checking an object against itself. Each actor system checks all its settings against the defaults,
-     * although most of them are the defaults.
+     * Skips validating a configuration subtree against itself. Each actor system validates its settings against the
+     * defaults, and most settings are unchanged.
      */
     @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "checkValidObject", optional = true)
     void around(Object reference, Object value) :

@@ -12,7 +12,7 @@ import java.util.concurrent.Future;
 
 /** A runner for programs on a normal JVM, without Heddle. */
 final class RealRunner {
-    /** Most programs spend most of their time waiting. Runs that compete for cores also produce more interleavings. */
+    /** The number of concurrent runs. Programs mostly wait, and competing for cores adds interleavings. */
     private static final int PARALLEL_RUNS = 3;
     private static final int MIN_RUNS = 6;
     private static final Duration MIN_TIME = Duration.ofSeconds(1);

@@ -6,7 +6,7 @@ import org.testcontainers.containers.PostgreSQLContainer;
 import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
-/** A correct test that computes for hours. */
+/** A correct but CPU-bound test that would run for hours. */
 @SuppressWarnings("deprecation")
 @Testcontainers
 class Heavy {

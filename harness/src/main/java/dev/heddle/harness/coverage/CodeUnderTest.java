@@ -18,7 +18,7 @@ public interface CodeUnderTest {
     /** Returns the record in the format of JaCoCo's {@code .exec} files. */
     byte[] executionData();
 
-    /** Returns the remarks on the libraries that have been loaded. */
+    /** Returns the coverage caveats for the libraries that have been loaded. */
     List<Remark> remarks();
 
     /** Returns the lines of the named source file, such as {@code Cart.java}, or none if it cannot be found. */

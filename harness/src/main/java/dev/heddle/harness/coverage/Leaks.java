@@ -21,12 +21,12 @@ public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
     /** The key under which each execution records its number of commands, even if it left nothing behind. */
     private static final String ALL_EXECUTIONS = "";
     /**
-     * The minimum number of leftovers from one origin that counts as a leak. The number must also be a third higher
-     * than in executions with half as many commands.
+     * The minimum number of unreleased resources from one allocation site that counts as a leak. The number must also
+     * be a third higher than in executions with half as many commands.
      */
     private static final int FEWEST = 4;
 
-    /** Returns the leftovers of one execution. */
+    /** Returns the resources that one execution failed to release. */
     public static Leaks of(List<Leftover> leftovers, int commands) {
         return leftovers.stream().filter(left -> left.lasting() > 0)
                 .map(left -> of(left.what().words(), commands, left.lasting()))
@@ -47,7 +47,7 @@ public record Leaks(SortedMap<String, SortedMap<Integer, Integer>> most) {
         return new Leaks(sum);
     }
 
-    /** Returns a line for each origin whose leftovers grow with the number of commands. */
+    /** Returns a line for each allocation site whose unreleased resources grow with the number of commands. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         most.forEach((what, counts) -> {

@@ -92,7 +92,10 @@ public enum NetworkBehavior {
         return source;
     }
 
-    /** Returns the leading keywords of the schedule lines that cause the behavior. A limitation has none. */
+    /**
+     * Returns the leading keywords of the schedule lines that cause the behavior. The list is empty if the behavior is
+     * not simulated.
+     */
     public List<String> verbs() {
         return verbs;
     }

@@ -18,7 +18,7 @@ public record SourceFile(String path, List<String> text, SortedMap<Integer, Reac
         NONE, SOME, ALL
     }
 
-    /** The roles of a block, most important first. */
+    /** The kinds of uncovered code block, most important first. */
     public enum Role {
         HANDLER, CATCH, OTHER
     }

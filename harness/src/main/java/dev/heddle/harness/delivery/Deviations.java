@@ -34,13 +34,16 @@ public final class Deviations {
     /** The longest time for which a ready step waits in the default schedule. */
     public static final long USUAL_WAIT_NANOS = RESUME_MICROS * NANOS_PER_MICRO;
 
-    /** A timer fires late by 1% of its delay, up to a millisecond. */
+    /** The divisor for timer slack: a timer fires late by 1% of its delay, up to a millisecond. */
     private static final long SLACK_DIVISOR = 100;
     private static final long MAX_SLACK_MICROS = 1_000;
 
     private final Map<StepId, Integer> planned = new HashMap<>();
 
-    /** The search's deviations. A postponement is keyed by its step, because it can grow; the others by position. */
+    /**
+     * The deviations chosen by the search. Postponements are keyed by step, so that they can be extended later; all
+     * others are keyed by position.
+     */
     private final Map<Object, Event> chosen = new LinkedHashMap<>();
     private boolean enabled;
     private Chooser chooser;
@@ -53,8 +56,8 @@ public final class Deviations {
         int postponement(Pending pending);
 
         /**
-         * May impair a packet. Returns the event that has the same effect when applied at the start of a replay, or
-         * null.
+         * Optionally injects a fault into a packet. Returns the event that has the same effect when applied at the
+         * start of a replay, or null.
          */
         default Event impair(Packet packet) {
             return null;
@@ -68,7 +71,7 @@ public final class Deviations {
 
     Deviations() {}
 
-    /** Makes all executions of the world follow the default schedule, instead of using waits derived from the seed. */
+    /** Makes all executions follow the default schedule, instead of using waits derived from the seed. */
     public void enable() {
         enabled = true;
     }
@@ -95,7 +98,7 @@ public final class Deviations {
         return List.copyOf(chosen.values());
     }
 
-    /** Lets a search {@linkplain Chooser#impair impair} the packet that arrives next. */
+    /** Gives the search a chance to {@linkplain Chooser#impair inject a fault} into the next packet. */
     public void beforeArrival(Packet packet) {
         Event fault = chooser == null ? null : chooser.impair(packet);
         if (fault != null) {
@@ -111,7 +114,7 @@ public final class Deviations {
         plannedWakeups.add(event);
     }
 
-    /** Sets whether the search may choose spurious wake-ups in this execution. A replay needs no permission. */
+    /** Sets whether the search may choose spurious wake-ups in this execution. Replays ignore this setting. */
     public void allowSpuriousWakeups(boolean allowed) {
         choosesWakeups = allowed;
     }
@@ -152,7 +155,7 @@ public final class Deviations {
         return postponed(timer, timer.label(), timer.dueNanos + slackMicros * NANOS_PER_MICRO);
     }
 
-    /** Names a step, and returns the time at which it is due. */
+    /** Assigns an id to a step, and returns its due time, including any postponement. */
     private long postponed(Pending pending, String label, long usualNanos) {
         // Counting resumptions by location keeps the names of all other steps valid if a preemption is removed.
         String name = pending instanceof Resumption ? pending.text() : label;

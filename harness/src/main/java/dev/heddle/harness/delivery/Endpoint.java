@@ -17,7 +17,7 @@ public final class Endpoint {
 
     /** The number of steps in which the actor has run. */
     int steps;
-    /** The time until which the actor is descheduled. */
+    /** The time until which the actor stays descheduled. */
     long heldUntilNanos;
     /** Counts all timers that the actor ever armed. */
     final OccurrenceCounter timers = new OccurrenceCounter();

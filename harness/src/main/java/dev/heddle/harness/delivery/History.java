@@ -48,7 +48,7 @@ public final class History {
         return forgets;
     }
 
-    /** @param chosen false for a step determined by a fixed rule */
+    /** @param chosen false if the step ran automatically, and was not chosen by a strategy */
     public void performed(Action action, boolean chosen) {
         createdBeforeStep = size;
         steps++;
@@ -87,7 +87,7 @@ public final class History {
         performed.add(performed.size() - (currentIsChosen ? 1 : 0), action);
     }
 
-    /** Returns true if a strategy chose the current step, and false if a fixed rule determined it. */
+    /** Returns true if a strategy chose the current step, and false if it ran automatically. */
     public boolean isCurrentChosen() {
         return currentIsChosen;
     }
@@ -143,12 +143,12 @@ public final class History {
         return events;
     }
 
-    /** Records the name of the move with which a search injected a fault. */
+    /** Records the name of a fault that the search has injected. */
     public void choseFault(String move) {
         faultMoves.add(move);
     }
 
-    /** Returns the names of the moves with which a search injected faults in this execution. */
+    /** Returns the names of the faults that the search injected in this execution. */
     public Set<String> faultMoves() {
         return Collections.unmodifiableSet(faultMoves);
     }

@@ -10,12 +10,12 @@ import java.util.function.LongSupplier;
 
 /** The impairments that are waiting for a matching packet. Faults add them, and the simulated sockets apply them. */
 public final class Impairments {
-    /** The simulated sockets, as faults see them. */
+    /** The operations that faults perform on the simulated sockets. */
     public interface Sockets {
         /** Returns the open connections that an {@linkplain Impairment#isImmediate immediate} impairment can affect. */
         List<? extends Flow> flows(Impairment impairment);
 
-        /** Delivers the bytes that impairments hold back. Connections that have gone silent stay silent. */
+        /** Delivers all delayed bytes. Connections that have stopped forwarding data do not recover. */
         void stopFaults();
     }
 

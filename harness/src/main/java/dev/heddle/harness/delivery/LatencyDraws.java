@@ -22,7 +22,7 @@ final class LatencyDraws {
     private static final Latency TO_SERVICE = new Latency(1, 20_000, 0);
     /** The longest ordinary wait for a thread or for a service. */
     static final long LONGEST_TURN_NANOS = TO_SERVICE.mostMicros() * NANOS_PER_MICRO;
-    /** Each execution draws the typical wait of its slowest actor from this range, in microseconds. */
+    /** The range from which each execution draws the typical wait of its slowest actor, in microseconds. */
     private static final LogUniform SLOWEST_MICROS = new LogUniform(100, 4_000);
     /** The ratio between the typical waits of the slowest and the fastest actor, as a power of two. */
     private static final int OCTAVES = 9;
@@ -127,7 +127,7 @@ final class LatencyDraws {
         if (pending.isServiceExchange()) {
             nanos += latency(link, draw(link)) + beginCall(pending);
         } else if (pending instanceof Resumption) {
-            // A preemption lasts 1, 1/4, 1/16 or 1/64 of the longest stall, depending on its source location.
+            // A preemption lasts 1, 1/4, 1/16 or 1/64 of the maximum stall time, depending on its source location.
             nanos += SimulatedTime.STALL_NANOS >> (Mix64.mix(seed, pending.text().hashCode()) >>> 62) * 2;
         } else {
             node.busySinceNanos = now > node.busyUntilNanos ? now : node.busySinceNanos;

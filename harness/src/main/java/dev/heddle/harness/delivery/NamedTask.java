@@ -3,7 +3,7 @@ package dev.heddle.harness.delivery;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.world.Port;
 
-/** A task that only names a step. The code of the step is passed to {@link Port#ready}. */
+/** A placeholder task that gives a step its name. The code to run is passed to {@link Port#ready}. */
 public class NamedTask extends Task {
     private final String text;
     private final boolean internal;

@@ -296,7 +296,7 @@ public final class Node {
         pausedUntilNanos = 0;
         wasPaused = false;
         wasSlow = false;
-        // Draw number 0 is unused, because the node's own random draws are numbered from 1.
+        // Index 0 is free for this purpose, because the node's own random numbers start at index 1.
         crashSeed = NodeRandom.draw(seed, index, incarnation, 0);
         disk.mount();
         random.reset(seed, index, incarnation);

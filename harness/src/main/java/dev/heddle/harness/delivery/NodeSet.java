@@ -3,7 +3,7 @@ package dev.heddle.harness.delivery;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The nodes of a world, and a count of how many are up. */
+/** The simulated nodes, and a count of how many are up. */
 public final class NodeSet {
     private final List<Node> nodes;
     private int upCount;

@@ -41,7 +41,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** The name of this event in the default schedule, or null. */
     StepId id;
 
-    /** True once this event has been given a turn in the default schedule. */
+    /** True once this event has become runnable under the default schedule. */
     boolean wasReady;
 
     /** The time at which this event would be due without its postponement. Used only in the default schedule. */
@@ -169,7 +169,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return choicePoint;
     }
 
-    /** Makes this event stand for the operation before which its thread was preempted. */
+    /** Associates this event with the operation at which its thread was preempted. */
     public final void resumes(ChoicePoint operation) {
         choicePoint = operation;
     }

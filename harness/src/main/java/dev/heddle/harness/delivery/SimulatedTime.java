@@ -163,7 +163,7 @@ public final class SimulatedTime extends TimeModel {
         }
     }
 
-    /** Returns the number of times that an actor was held in this round. */
+    /** Returns the number of times that an actor was descheduled in this round. */
     public int holds() {
         return holds;
     }
@@ -261,7 +261,10 @@ public final class SimulatedTime extends TimeModel {
         return context.deviations().areEnabled() ? isAnyUsuallyDue(nanos, null) : isAnyDue(nanos, other -> true);
     }
 
-    /** Ignores postponements, because a search extends them as it goes, while its replay knows them in advance. */
+    /**
+     * Returns true if any step would be due without its postponement. Postponements are ignored because a search
+     * extends them incrementally, whereas a replay knows them in advance.
+     */
     private boolean isAnyUsuallyDue(long nanos, Pending except) {
         return isAnyDue(nanos + 2 * STALL_NANOS, other -> other != except && other.usualNanos <= nanos);
     }

@@ -1,8 +1,8 @@
 package dev.heddle.harness.event;
 
 /**
- * The code in which an execution can be preempted. Each depth includes those before it. A location belongs to one
- * depth, which its prefix shows, so its occurrences are counted alike at all greater depths.
+ * The scope of the code that can be preempted. Each depth includes the previous ones. A location's prefix identifies
+ * its depth, so its occurrence numbers do not change when the depth is increased.
  */
 public enum Depth {
     /** The application, as in {@code Cache.java:41}. */
@@ -21,7 +21,7 @@ public enum Depth {
         this.prefix = prefix;
     }
 
-    /** Returns the least depth at which a location is a preemption point. */
+    /** Returns the minimum depth at which a location is a preemption point. */
     public static Depth of(String location) {
         return location.startsWith(JDK.prefix) ? JDK : location.startsWith(LIBRARIES.prefix) ? LIBRARIES : APPLICATION;
     }
@@ -35,7 +35,7 @@ public enum Depth {
         return prefix + source;
     }
 
-    /** Returns the line or the method that a location names. */
+    /** Returns the source line or method of a location, without the depth prefix. */
     public static String source(String location) {
         return location.substring(of(location).prefix.length());
     }

@@ -14,16 +14,16 @@ public enum TaskKind {
     FUTURE("Future"),
     /** The continuation of a thread after a wait. */
     RESUME("resume"),
-    /** The continuation of preempted code. The subject is its source location. */
+    /** The continuation of preempted code. The label includes the source location. */
     RESUME_AT("resume at "),
-    /** The completion of an asynchronous call to a fake. The subject is the call. */
+    /** The completion of an asynchronous call to a fake. The label includes the call. */
     CALLBACK("callback of "),
-    /** A statement on its way to a database, and its result on the way back. The subject is its summary. */
+    /** A SQL statement in transit to a database, or its result. The label includes a summary of the statement. */
     SQL("sql "),
     SQL_RESULT("result of "),
-    /** A write to a journal. The subject is the data. */
+    /** A write to a journal. The label includes the data. */
     PERSIST("persist "),
-    /** Any other task. The subject is its whole label. */
+    /** Any other task. Its label has no fixed prefix. */
     OTHER("");
 
     private static final TaskKind[] ALL = values();
@@ -44,7 +44,7 @@ public enum TaskKind {
         return OTHER;
     }
 
-    /** Returns the label of a task that has no subject. */
+    /** Returns the label for this kind of task, without any details. */
     public String label() {
         return keyword;
     }
@@ -53,7 +53,7 @@ public enum TaskKind {
         return keyword + subject;
     }
 
-    /** Returns the subject in a label of this kind. */
+    /** Extracts the variable part, such as a source location, from a label of this kind. */
     public String subject(String label) {
         return label.substring(keyword.length());
     }

@@ -44,12 +44,12 @@ public final class FaultKind {
         this.moves = List.copyOf(moves);
     }
 
-    /** Creates a fault with one kind of event line and one move. */
+    /** Creates a fault with a single schedule keyword and a single {@link Move}. */
     FaultKind(String id, Verb verb, Move move) {
         this(id, List.of(verb), List.of(move));
     }
 
-    /** Returns a {@linkplain #harsh harsh} fault that consists of impairments. */
+    /** Returns an {@linkplain #harsh opt-in} fault that consists of the given packet impairments. */
     static FaultKind of(String id, Impairment... impairments) {
         return new FaultKind(id, List.of(), List.of()).with(impairments).harsh();
     }
@@ -105,7 +105,7 @@ public final class FaultKind {
         return verbs;
     }
 
-    /** Returns the moves that cause the fault. */
+    /** Returns the generators that inject this fault during a search. */
     public List<Move> moves() {
         return moves;
     }

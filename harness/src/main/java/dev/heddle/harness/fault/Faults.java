@@ -112,7 +112,7 @@ public final class Faults {
                 .orElseThrow(() -> new IllegalArgumentException("unknown fault '" + name + "'"));
     }
 
-    /** Returns the moves of the given faults, except those with a weight of 0. */
+    /** Returns the action generators for the given faults, except those with a weight of 0. */
     public static Set<Move> moves(Set<FaultKind> kinds, Map<String, Double> weights) {
         return kinds.stream().flatMap(kind -> kind.moves().stream())
                 .filter(move -> weights.getOrDefault(move.name(), 1.0) > 0).collect(Collectors.toUnmodifiableSet());

@@ -47,8 +47,8 @@ public interface HandoverFault extends ReplayableEvent, Event.External, Event.De
     }
 
     /**
-     * Returns true, because the handler may end or sleep before the fault is injected. The world records the fault when
-     * it happens.
+     * Always returns true. The fault is recorded only when it takes effect, because the handler may return or sleep
+     * first.
      */
     @Override
     default boolean faultFree() {

@@ -71,7 +71,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
         }
     }
 
-    /** A move that generates the fault for one of the messages that could be delivered next. */
+    /** A generator that injects the fault into one of the messages that could be delivered next. */
     final class AnyMessage extends Move {
         private final BiFunction<Message, Rng, Action> action;
 

@@ -77,8 +77,8 @@ public abstract class Move {
     }
 
     /**
-     * A move that could keep an idle system running forever, as crashes and recoveries could. It is chosen only while a
-     * move other than a fault is possible.
+     * A {@link Move} that is enabled only while the system has other work to do. Otherwise, faults such as repeated
+     * crashes could keep an idle system running forever.
      */
     public abstract static class WhileBusy extends Move {
         WhileBusy(String name, double low, double high) {
@@ -86,7 +86,7 @@ public abstract class Move {
         }
     }
 
-    /** A move whose actions end faults. */
+    /** A {@link Move} that ends a fault, for example by healing a link. */
     public abstract static class Repair extends Move {
         Repair(String name, double low, double high) {
             super(name, low, high);

@@ -76,7 +76,7 @@ public record NetworkFault(Impairment impairment, String from, String to, long a
                 parts.group(4) == null ? 1 : form.number(parts.group(5)));
     }
 
-    /** Draws the details of an impairment for the packet that arrives next. */
+    /** Chooses random impairment parameters for the packet that arrives next. */
     public static NetworkFault at(Packet packet, Impairment impairment, Rng rng) {
         long amount = switch (impairment.unit()) {
             case NONE -> 0;

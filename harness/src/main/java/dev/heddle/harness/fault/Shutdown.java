@@ -62,7 +62,7 @@ public record Shutdown(String node) implements NodeAction {
                 List.of(FORWARD, BACK))
                 .harsh();
 
-        /** Returns a move with zero weight, because its actions are chosen in sequence by a rollout. */
+        /** Returns a {@link Move} with zero weight, because a rolling update chooses these actions in a fixed order. */
         private static Move move(String name, AppVersion version) {
             return new Move.WhileBusy(name, 0, 0) {
                 @Override

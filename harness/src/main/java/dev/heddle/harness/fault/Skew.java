@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 record Skew(String node, long aheadMillis) implements NodeAction {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final Pattern REST = Pattern.compile("([^ ]+) (\\+0|[+-][1-9][0-9]{0,8})ms");
-    /** The fraction of actions that correct a clock. */
+    /** The probability that a skew event resets a clock to the true time. */
     private static final double CORRECTIONS = 0.25;
 
     private static final Move MOVE = new Move.WhileBusy("skew", 0.001, 0.05) {

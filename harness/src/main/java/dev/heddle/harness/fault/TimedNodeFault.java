@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 record TimedNodeFault(Type type, String node, long millis) implements NodeAction {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final double LONGEST_MILLIS = 60_000;
-    /** A fault aimed at a call should be long enough to outlast, for example, a lease or a commit interval. */
+    /** The minimum duration of a fault that targets a call. It should outlast a lease or a commit interval. */
     private static final long SHORTEST_AIMED_MILLIS = 3_000;
 
     /** The effect of a fault on a node that is up. */
@@ -37,7 +37,7 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
         ANY_NODE,
         /** All nodes except services, because services do not call each other. */
         CALLERS,
-        /** The fault names a server, but that server stays healthy, so it does not count as a server fault. */
+        /** The clients of a server. The server itself stays healthy, so this does not count as a server fault. */
         CLIENTS_OF_SERVER
     }
 

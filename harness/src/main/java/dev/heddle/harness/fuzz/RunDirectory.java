@@ -25,7 +25,7 @@ public final class RunDirectory {
             try {
                 return Files.createDirectory(candidate);
             } catch (FileAlreadyExistsException taken) {
-                // Try the next number.
+                // The name is taken; try the next suffix.
             }
         }
     }

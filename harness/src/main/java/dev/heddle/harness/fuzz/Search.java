@@ -95,7 +95,7 @@ public final class Search {
             if (worker.hasBegun()) {
                 found(failing);
             } else {
-                // Opening the target hangs in this process. Other processes in the search may still succeed.
+                // The target hung during startup in this process. Other processes in the search may still succeed.
                 keep(failing);
                 queue.stop();
             }
@@ -114,7 +114,7 @@ public final class Search {
         pool.stop();
     }
 
-    /** Returns the earliest failure so far or, with keep-going, the earliest failure of each kind. */
+    /** Returns the earliest failure so far or, with {@code --keep-going}, the earliest failure of each kind. */
     public List<FailingExecution> failures() {
         synchronized (failures) {
             // Ignore failures after the first fatal failure, because they depend on the number of workers.
@@ -150,7 +150,7 @@ public final class Search {
         }
     }
 
-    /** Returns true if a failure ends the search even with keep-going. */
+    /** Returns true if a failure ends the search even with {@code --keep-going}. */
     private static boolean ends(FailingExecution failing) {
         return !(failing.outcome() instanceof Outcome.Violated);
     }

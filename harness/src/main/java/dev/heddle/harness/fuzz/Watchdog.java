@@ -17,10 +17,10 @@ import java.util.function.Supplier;
  * suspended by a debugger is not considered hung. See {@link ThreadSample} for waiting threads.
  */
 public final class Watchdog {
-    /** The step in which the target and its actor system are created. */
+    /** The progress value that is reported while the target and its actor system are being created. */
     public static final long OPENING = -1;
 
-    /** The position while other work runs, whose time does not count. */
+    /** The progress value that is reported while unrelated work runs. That time is not counted. */
     public static final long ELSEWHERE = -2;
 
     /** The system property that changes the limits. */
@@ -134,7 +134,7 @@ public final class Watchdog {
     public UncontrolledBehavior check() {
         long current = progress.position().getAsLong();
         if (current == ELSEWHERE) {
-            // The same real thread may later run work that counts.
+            // Take a fresh sample, so that this time is not charged to later work on the same real thread.
             samples.computeIfPresent(ExecutionThreads.runningFor(first), (running, last) -> sampler.apply(running));
             return null;
         } else if (current != position || current == 0) {

@@ -47,7 +47,7 @@ public final class WholeFile {
             try {
                 return Files.createFile(file.resolveSibling(DRAFT + number));
             } catch (FileAlreadyExistsException taken) {
-                // Try the next number.
+                // The name is taken; try the next suffix.
             }
         }
     }

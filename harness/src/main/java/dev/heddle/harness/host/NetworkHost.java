@@ -105,13 +105,13 @@ public final class NetworkHost {
         return lookedUp;
     }
 
-    /** Records that the host opens or accepts a connection. */
+    /** Records that the host has opened or accepted a connection. */
     public void makeContact() {
         madeContact = true;
         connects++;
     }
 
-    /** Returns a counter that increases whenever the host {@linkplain #makeContact makes contact}. */
+    /** Returns a counter that increases whenever the host {@linkplain #makeContact opens or accepts a connection}. */
     public long connects() {
         return connects;
     }

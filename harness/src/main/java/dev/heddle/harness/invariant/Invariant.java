@@ -16,8 +16,8 @@ public interface Invariant {
     }
 
     /**
-     * Returns true if this is not a property but a situation that some execution should reach. Its monitor counts as
-     * {@linkplain Monitor#judged judged} once the situation has occurred.
+     * Returns true for a reachability goal, which at least one execution should satisfy. Its monitor counts as
+     * {@linkplain Monitor#judged checked} once the goal is reached.
      */
     default boolean isSituation() {
         return false;

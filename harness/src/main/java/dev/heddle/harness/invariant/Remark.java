@@ -13,25 +13,25 @@ import java.util.List;
 public record Remark(Topic topic, String subject, String text) implements Comparable<Remark> {
     /** The meaning of a remark's text. */
     public enum Topic {
-        /** The id of an invariant that had something to check, and was decided. */
+        /** The id of an invariant that was checked non-vacuously and reached a result. */
         CHECKED,
         /** The id of an invariant whose check reached a limit before it had a result. */
         UNDECIDED,
-        /** A clause that explains why the subject property was not decided, and what to do. */
+        /** The reason why a property remained undecided, with a suggested fix. */
         OBSTACLE,
         /**
          * A description of unfinished work. The search cannot pass if at least half of its executions have this remark.
          */
         UNFINISHED,
-        /** No text. The subject is a process that came up, or did its work without an error. */
+        /** The subject process started successfully, or finished its work without an error. The text is empty. */
         CAME_UP,
-        /** A clause that explains why the subject process did not come up, and what to do. */
+        /** The reason why a process failed to start, with a suggested fix. */
         NOT_UP,
-        /** A clause that explains why the subject process had no chance to come up, and what to do. */
+        /** The reason why a process never had a chance to start, with a suggested fix. */
         HELD_BACK,
-        /** No text. The application handled a client command. */
+        /** The application handled a client command. The text is empty. */
         HANDLED,
-        /** No text. A client received a reply that is neither an error nor a {@linkplain Reply#rejection rejection}. */
+        /** A client received a reply other than an error or a {@linkplain Reply#rejection rejection}. */
         SERVED,
         /** The name of a fault that took effect. */
         FAULT,
@@ -51,7 +51,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
          * execution has {@link #MET} that subject.
          */
         REQUIRED,
-        /** No text. Satisfies the {@link #REQUIRED} remark with the same subject. */
+        /** The {@link #REQUIRED} condition with the same subject was satisfied. The text is empty. */
         MET,
         /** The name of a container, or of another server that ran on a test's machine. */
         CONTAINER,
@@ -61,9 +61,9 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         NOT_PREEMPTED,
         /** A data race that does not count as a failure. */
         RACE,
-        /** A warning that a check did not find its subject, such as an actor of some class. */
+        /** A warning that a check found nothing to examine, such as no actor of the expected class. */
         SOUGHT,
-        /** The text of a {@link #SOUGHT} warning to suppress, because the check found its subject in this execution. */
+        /** A {@link #SOUGHT} warning to suppress, because the check was not vacuous in this execution. */
         SEEN;
 
         /** Returns the text of each remark on this topic, sorted. */

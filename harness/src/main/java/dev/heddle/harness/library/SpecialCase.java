@@ -41,7 +41,7 @@ public enum SpecialCase {
     ACTOR_RUNTIME("akka.", "org.apache.pekko.", "scala.", "com.typesafe.config."),
     /** Libraries that Heddle uses itself. An application that looks for them must not find Heddle's copies. */
     HIDDEN("ch.qos.logback.", "picocli.", "org.jline.", "org.objectweb.", "org.aspectj.", "net.bytebuddy."),
-    /** Byte Buddy looks for its agent in the JVM's own system class loader, so it must not get the application's. */
+    /** Classes that need the real system class loader, in which Byte Buddy looks for its agent. */
     NEEDS_SYSTEM_LOADER("*bytebuddy."),
 
     // ---- static state ----
@@ -57,7 +57,7 @@ public enum SpecialCase {
      * be seeded.
      */
     STATICS_OF_EACH_PROCESS("scala.util.Random$"),
-    /** H2 keeps its databases in static fields. All nodes share these if a scenario has an {@code H2Database}. */
+    /** H2, whose databases live in static fields. All nodes share them if a scenario has an {@code H2Database}. */
     EMBEDDED_DATABASE("org.h2."),
     /** Classes whose instances never change, although some of their fields are not final. */
     IMMUTABLE("java.lang.invoke.", "java.lang.reflect.", "java.lang.Class", "java.lang.Module", "java.math.",
@@ -68,7 +68,10 @@ public enum SpecialCase {
             "dev.heddle.harness.", "dev.heddle.invariants."),
     /** Collections that assign their fields and arrays only during construction. */
     IMMUTABLE_COLLECTION("java.util.ImmutableCollections$", "scala.collection.immutable."),
-    /** Guice names classes after the hashes of these objects. New hashes in each execution would exhaust memory. */
+    /**
+     * Classes whose identity hashes ignore the seed. Guice derives class names from them, so new hashes in each
+     * execution would exhaust memory.
+     */
     HASHED_WITHOUT_SEED("com.google.inject.internal.aop."),
 
     // ---- threads and the outside world ----
@@ -79,7 +82,7 @@ public enum SpecialCase {
     TIME_VALUE("java.util.concurrent.TimeUnit", "scala.concurrent.duration."),
     /** The class whose method {@code handle} receives each call to a mock, whichever mock maker created it. */
     MOCK_HANDLER("org.mockito.internal.handler.MockHandlerImpl;"),
-    /** The classes between a mock and its {@link #MOCK_HANDLER}. */
+    /** The mocking library's classes on the call stack between a mock and its {@link #MOCK_HANDLER}. */
     MOCK_LIBRARY("org.mockito."),
     /** Classes whose instances the actors on one node may share through a message. */
     THREAD_SAFE("java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent."),

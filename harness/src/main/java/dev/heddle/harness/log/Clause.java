@@ -49,7 +49,7 @@ public record Clause(Type type, String template, List<Object> arguments) {
         }
     }
 
-    /** Returns a clause that no rule treats specially. */
+    /** Returns a plain clause, without a special {@link Type}. */
     public static Clause of(String template, Object... arguments) {
         return of(Type.OTHER, template, arguments);
     }

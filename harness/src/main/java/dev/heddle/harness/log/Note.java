@@ -8,7 +8,7 @@ package dev.heddle.harness.log;
  * @param about the id of the note's subject, as defined by its kind, or an empty string
  */
 public record Note(Kind kind, Clause clause, String about, Site site) {
-    /** The id of the value that changes when a group assigns a node different partitions. */
+    /** The id of the value that holds the partitions assigned to a node by its consumer group. */
     public static final String ASSIGNMENT = "<assignment>";
 
     /** The id of the application version that a process starts. */
@@ -32,18 +32,16 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
         /** An access to a variable, which is the note's subject. */
         WRITE,
         READ,
-        /** A new message, timer or task. The clause is a timer's delay in nanoseconds. */
+        /** The creation of a message, timer or task. For a timer, the note's value is the delay in nanoseconds. */
         CREATION,
-        /** A log line. The clause is its text; the subject is its level. */
+        /** A log line. The note's value is the message, and its subject is the log level. */
         LOG,
         WAIT,
         /** The start or the end of a handler. The note's subject is the actor that runs from then on. */
         ACTOR,
         /** An executed line of application code. */
         LINE,
-        /**
-         * A read of a duration in the configuration. The clause is its value in nanoseconds; the subject is its path.
-         */
+        /** A read of a configured duration. The note holds the setting's path and its value in nanoseconds. */
         SETTING,
         /** Like {@link #SETTING}, for a duration that has its default value. */
         DEFAULT_SETTING,
@@ -51,7 +49,7 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
         FAILED_CALL,
         /** The origin of an unhandled exception. */
         THROW,
-        /** An exception that may fail a test. The clause is the kind of the resulting violation. */
+        /** An exception that may fail a test. The note's value is the kind of the resulting violation. */
         FAILURE
     }
 
@@ -69,7 +67,7 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
         return site.location;
     }
 
-    /** Returns the value of a note whose clause is only a value. */
+    /** Returns the value of a note that holds a single value and no text. */
     public String value() {
         return (String) clause.arguments().get(0);
     }

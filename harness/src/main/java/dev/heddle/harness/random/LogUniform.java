@@ -5,7 +5,7 @@ public final class LogUniform {
     private final double low;
     private final double logOfRatio;
 
-    /** Both bounds are inclusive and must be positive. */
+    /** Creates a distribution between two positive bounds, both inclusive. */
     public LogUniform(double low, double high) {
         this.low = low;
         // Unlike Math, StrictMath gives the same bits on every JDK.

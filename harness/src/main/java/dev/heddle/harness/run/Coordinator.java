@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
  */
 public final class Coordinator implements AutoCloseable {
     private static final long MILLISECOND = 1_000_000;
-    /** Assertions are enabled in most user builds, so the engine checks its whole state only periodically. */
+    /** The number of steps between full consistency checks, which are too slow to run after every step. */
     private static final int STEPS_PER_SELF_CHECK = 64;
 
     private final Target target;
@@ -46,7 +46,7 @@ public final class Coordinator implements AutoCloseable {
     private TargetSystem system;
     private long totalSteps;
     private boolean used;
-    /** True if states were not checked after some step, because code was preempted. */
+    /** True if a state check was skipped because a thread was preempted. */
     private boolean unchecked;
     private ExecutionEnd end;
     private List<Leftover> leftovers;

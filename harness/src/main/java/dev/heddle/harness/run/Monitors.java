@@ -22,11 +22,11 @@ final class Monitors {
     private final boolean[] judged;
     private final boolean[] undecided;
     private Monitor[] monitors = {};
-    /** The cluster that each monitor reads. */
+    /** The view of the cluster that each monitor reads. */
     private final WorldView[] shown;
     private final boolean[] needsEveryStep;
 
-    /** The index after the last monitor that needs every step. */
+    /** The end index (exclusive) of the monitors that must run after every step. */
     private int endOfEveryStep;
     private int seenClientEvents;
 

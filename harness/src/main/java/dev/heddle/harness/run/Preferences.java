@@ -22,12 +22,11 @@ public record Preferences(
         Timing timing, int commands, Map<String, Double> weights, Duration maxClockSkew, double settleShare,
         Limits limits, Duration reaction) {
     /**
-     * The default fraction is low, because a recovery phase can take several times as long as the rest of the
-     * execution.
+     * The default fraction of executions with a recovery phase. It is low because that phase can dominate the run time.
      */
     private static final double DEFAULT_RECOVERY_SHARE = 0.1;
 
-    /** The defaults: all weights are drawn, and clocks are off by at most half a second. */
+    /** The defaults: all weights are random, and clocks are off by at most half a second. */
     public static final Preferences DEFAULT =
             new Preferences(Timing.ASYNCHRONOUS, -1, Map.of(), Duration.ofMillis(500), DEFAULT_RECOVERY_SHARE,
                     Limits.DEFAULT, Duration.ZERO);

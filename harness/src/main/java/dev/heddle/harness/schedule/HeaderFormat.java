@@ -72,7 +72,7 @@ final class HeaderFormat {
             throw new ScheduleException(file, number, "unknown header '" + key + "'; known headers: "
                     + String.join(", ", REQUIRED) + ", " + String.join(", ", OPTIONAL));
         }
-        // trim, not strip: control characters and spaces at the ends are escaped, other white space is not.
+        // Use trim() rather than strip(): Unicode whitespace is not escaped, so it must be preserved.
         String raw = line.substring(colon + 2).trim();
         try {
             if (lines.put(key, new Line(raw, Escapes.unescape(raw), number)) != null) {

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
  *     them, which takes {@value #RETRANSMISSION_MICROS} microseconds longer; a {@code udp} network does not
  */
 public record Latency(long leastMicros, long mostMicros, double loss) {
-    /** Linux waits at least this long before it retransmits a TCP segment (TCP_RTO_MIN). */
+    /** The minimum time that Linux waits before it retransmits a TCP segment (TCP_RTO_MIN). */
     public static final long RETRANSMISSION_MICROS = 200_000;
 
-    /** One building. */
+    /** The latencies within one data center. */
     public static final Latency DATACENTER = new Latency(50, 2_000, 0);
-    /** Several continents. */
+    /** The latencies between continents. */
     public static final Latency WAN = new Latency(10_000, 200_000, 0);
-    /** A wireless or overloaded network. */
+    /** The latencies and packet loss of a wireless or overloaded network. */
     public static final Latency LOSSY = new Latency(1_000, 100_000, 0.02);
 
     private static final long MAX_MICROS = 3_600_000_000L;

@@ -24,7 +24,7 @@ public final class ObjectText {
     private static final int MAX_OBJECTS = 1_000;
     private static final String ELLIPSIS = "…";
 
-    /** The snapshot of a part that lies beyond a limit. */
+    /** The placeholder for a part that exceeds the depth or size limit. */
     private static final Object CUT = new OwnText(ELLIPSIS, null);
 
     /**
@@ -42,7 +42,7 @@ public final class ObjectText {
     /** A snapshot of a thread-safe object, such as an {@code AtomicLong}. */
     private record ThreadSafe(Object original, Object snapshot) {}
 
-    /** The objects that contain the current one. */
+    /** The chain of objects from the root to the object being rendered. */
     private final Deque<Object> path = new ArrayDeque<>();
     private int objects;
     private int threadSafeObjects;

@@ -31,7 +31,7 @@ public record SessionPlan(int seed, List<Integer> steps) {
                         : Stream.of(parts.group(3).strip().split(" ")).map(Integer::valueOf).toList()));
     }
 
-    /** Returns the plans with fewer steps or lower values, simplest first. */
+    /** Returns shrunk variants of this plan, with fewer steps or lower values, simplest first. */
     public List<SessionPlan> simpler() {
         List<SessionPlan> plans = new ArrayList<>(List.of(new SessionPlan(seed, List.of())));
         steps.forEach(step -> plans.add(

@@ -4,7 +4,7 @@ package dev.heddle.harness.scheduler;
 public enum Granularity {
     /** The application's locks, atomics, volatile fields and sends. They suffice if there is no data race. */
     SYNCHRONIZATION,
-    /** Also its plain accesses to shared memory. */
+    /** All {@link #SYNCHRONIZATION} operations, plus the application's plain accesses to shared memory. */
     MEMORY,
     /** The synchronization in the application and in the code that it calls. */
     LIBRARIES;

@@ -16,7 +16,7 @@ final class Tsvd implements Scheduler {
     private final boolean untilRace;
     private final Scheduler others;
 
-    /** The trapped point that was overtaken last, or null. */
+    /** The most recent delayed access that a racing access overtook, or null. */
     private ChoicePoint released;
 
     /**

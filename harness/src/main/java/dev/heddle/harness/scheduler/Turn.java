@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One use of an algorithm. Consecutive turns cycle through the granularities, PCT's depths and TSVD's traps.
+ * The configuration of a scheduling algorithm for one execution. Consecutive turns cycle through the granularities,
+ * PCT's depths and TSVD's traps.
  *
  * @param number the number of earlier turns of the same algorithm
  * @param maxDepth the greatest depth for PCT

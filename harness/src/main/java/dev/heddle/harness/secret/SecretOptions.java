@@ -14,7 +14,7 @@ public final class SecretOptions {
     /** The environment variable with the real options, each {@code KEY=VALUE}, separated by white space. */
     public static final String VARIABLE = "HEDDLE_MASKED_OPTIONS";
 
-    /** The options of this JVM. */
+    /** The secret options that were passed to this JVM. */
     public static final SecretOptions GIVEN = new SecretOptions(System.getenv().getOrDefault(VARIABLE, ""));
 
     private record Key(String target, String masked) {}

@@ -27,7 +27,7 @@ public final class Secrets {
 
     private Secrets() {}
 
-    /** Returns a string with its secrets masked, or null for null. */
+    /** Returns a string with its secrets masked, or null if the string is null. */
     public static String mask(String text) {
         String masked = text != null && text.contains(HASHED) ? WITH_HASH.matcher(text).replaceAll(MASKED) : text;
         // A secret with quotes or brackets can hide another one, which appears once the first is masked.

@@ -14,7 +14,7 @@ public final class LeftoverThreads {
     private Membership last = new Membership();
     private volatile boolean running;
 
-    /** One thread's relation to the tests. */
+    /** The association between a thread and the test that it works for. */
     public final class Membership {
         /** The serial number of the event with which a test last started or woke the thread. */
         private long serial;
@@ -58,14 +58,14 @@ public final class LeftoverThreads {
         return membership;
     }
 
-    /** Leaves all threads behind except the running one, which belongs to the test framework. */
+    /** Marks all threads as leftovers, except the running thread, which belongs to the test framework. */
     void endTest() {
         firstSerial = nextSerial.getAsLong();
         running = false;
         last.inherit();
     }
 
-    /** Returns true if the thread that ran last is left over. Any thread may call this method. */
+    /** Returns true if the thread that ran last was left over from an earlier test. Any thread may call this method. */
     public boolean isRunning() {
         return running;
     }

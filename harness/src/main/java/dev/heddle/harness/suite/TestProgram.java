@@ -112,7 +112,7 @@ public final class TestProgram {
                 : TestFailure.ofExcess(result.uncontrolled(), this::location);
     }
 
-    /** Returns the invariant that a test's threads do not have a certain problem. */
+    /** Returns the invariant that a test's threads do not have the given problem. */
     public Invariant threadsFinish(TestCheck check) {
         return new Invariant() {
             @Override

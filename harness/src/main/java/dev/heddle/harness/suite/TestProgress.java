@@ -36,7 +36,7 @@ public final class TestProgress {
     private long lastEndStep;
     private volatile long lastWorkStep = -1;
     private String running;
-    /** The test of each result that was reported. */
+    /** The test name for each reported result. */
     private final List<String> reported = new ArrayList<>();
     private ThreadReport threads;
     private volatile int count;
@@ -213,7 +213,7 @@ public final class TestProgress {
 
     /**
      * Returns the test that ran next after the given {@link #count} of results, or else the last test that ran. Returns
-     * nothing if that test did not pass.
+     * empty if that test did not pass.
      */
     public synchronized Optional<String> passedTestAt(int position) {
         Predicate<String> ran = test -> results.get(test).status() != TestResult.Status.SKIPPED;

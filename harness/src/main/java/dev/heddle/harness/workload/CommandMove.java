@@ -21,7 +21,7 @@ public final class CommandMove extends Move {
 
     private final Workload workload;
     private final int clients;
-    /** Null until the first command is issued. */
+    /** The nodes that accept commands, or null until the first command is issued. */
     private Addressees addressees;
     private int left;
     private int issued;
@@ -42,7 +42,7 @@ public final class CommandMove extends Move {
         return this;
     }
 
-    /** Returns a command that does not count towards the limit, or an empty list if none is possible. */
+    /** Returns an extra command that does not count towards the limit, or an empty list if none is possible. */
     public List<Action> extra(World world, Rng rng) {
         int allowed = left;
         int count = allow(1).count(world);

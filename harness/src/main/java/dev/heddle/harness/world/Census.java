@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class Census {
 
-    /** A timer that is due further in the future than this is not expected to release anything. */
+    /** The time within which a pending timer is assumed to release its resources. */
     public static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private static final int FIRST_PRUNING = 256;
@@ -102,7 +102,7 @@ public final class Census {
         entries.add(new Entry(node, node.incarnation(), new Label(kind, origin), batch, item));
     }
 
-    /** Stops counting new items, because the recovery phase keeps sending its own commands until it ends. */
+    /** Stops tracking new resources, because the recovery phase's own probe commands would appear as leaks. */
     public void probesBegin() {
         probed = true;
     }

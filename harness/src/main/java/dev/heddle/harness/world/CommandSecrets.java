@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 public final class CommandSecrets {
     private Supplier<List<String>> sample = List::of;
 
-    /** Null until a command contains a secret. */
+    /** The secret values, or null until a command contains a secret. */
     private SecretStore store;
 
     CommandSecrets() {}

@@ -2,7 +2,7 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.event.Action;
 
-/** An action that applies itself to the world, as a fault does. */
+/** An action that changes the simulation state directly, such as a fault. */
 public interface Effect extends Action {
 
     /** Performs the action. Called by {@link World#apply} only. */

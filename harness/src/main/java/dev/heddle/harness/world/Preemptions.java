@@ -60,10 +60,10 @@ public final class Preemptions {
     /** The part of a search that decides on preemptions, and records them. */
     public interface Preemptor {
 
-        /** Returns true if the code has to stop; see {@link Preemptions#reach}. */
+        /** Returns true if the running thread should be preempted; see {@link Preemptions#reach}. */
         boolean preempts(Reached operation, BooleanSupplier canStop);
 
-        /** Returns false if the preemptor needs no further operations. */
+        /** Returns false if the preemptor no longer needs to be notified of operations. */
         default boolean isActive() {
             return true;
         }
@@ -110,7 +110,7 @@ public final class Preemptions {
         return depth;
     }
 
-    /** Lets this execution be preempted at least down to a depth. A search must call this before any code runs. */
+    /** Raises the preemption {@link Depth} to at least the given value. Must be called before any code runs. */
     public void depth(Depth wanted) {
         depth = depth.includes(wanted) ? depth : wanted;
     }
@@ -152,7 +152,7 @@ public final class Preemptions {
     }
 
     /**
-     * Called before an operation. Returns true if the running code has to stop there.
+     * Called before an operation. Returns true if the running thread should be preempted there.
      *
      * @param canStop returns false if the code is in a state in which it cannot be preempted; it may be slow
      */

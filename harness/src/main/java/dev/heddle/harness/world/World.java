@@ -69,7 +69,7 @@ public final class World {
     TargetSystem system;
     private long seed;
 
-    /** The node whose view was most recently read in this step, and that view. All invariants read the same node. */
+    /** The most recently read node and its view, cached because all invariants read the same node after a step. */
     private Node viewed;
     private NodeView view;
 
@@ -177,7 +177,7 @@ public final class World {
         }
     }
 
-    /** Returns the world as invariants read it. */
+    /** Returns the read-only view of the system that invariants check. */
     public Cluster cluster() {
         return cluster;
     }
@@ -191,7 +191,7 @@ public final class World {
         return view;
     }
 
-    /** Returns the operator through which commands and faults change the world. */
+    /** Returns the interface for injecting commands and faults. */
     public Operator operator() {
         return operator;
     }

@@ -14,8 +14,8 @@ import dev.heddle.harness.invariant.Remark;
 import java.util.List;
 
 /**
- * A world as its invariants see it. Each monitor has its own view, which records whether the monitor received any data
- * to check.
+ * The read-only view of a {@link World} that invariants check. Each monitor has its own view, which records whether the
+ * monitor received any data to check.
  */
 public final class WorldView implements Cluster {
     private final World world;
@@ -109,7 +109,7 @@ public final class WorldView implements Cluster {
         return world.failures.lastFaultNanos();
     }
 
-    /** Returns the step's failure. Even a null result counts as data for the monitor to check. */
+    /** Returns the step's failure, if any. Calling this method marks the monitor's check as non-vacuous. */
     @Override
     public Failure failure() {
         return record(world.failures.failure(), true);

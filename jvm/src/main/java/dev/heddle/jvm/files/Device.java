@@ -5,7 +5,7 @@ import java.util.TreeMap;
 
 /** A file in {@code /dev}. It discards what is written to it. */
 public final class Device extends Inode {
-    /** The bytes that a device yields. */
+    /** The source of the bytes read from a device. */
     public enum Source {
         NOTHING, ZEROS, RANDOM
     }

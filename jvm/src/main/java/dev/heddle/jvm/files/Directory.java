@@ -15,7 +15,7 @@ public final class Directory extends Inode {
     /** The listeners that are notified with the name of each entry that changes. */
     final List<BiConsumer<WatchEvent.Kind<Path>, String>> watchers = new ArrayList<>();
 
-    /** True once a listing no longer needs to read the real directory. */
+    /** True once all entries of the real directory have been loaded. */
     boolean listed;
 
     private final RealFiles real;

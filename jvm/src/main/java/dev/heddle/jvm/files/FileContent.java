@@ -114,7 +114,7 @@ final class FileContent {
 
     // ---- mapping ----
 
-    /** Returns the memory of the mapped pages, or null. */
+    /** Returns the native memory backing the mapped pages, or null. */
     MappedMemory memory() {
         return memory;
     }

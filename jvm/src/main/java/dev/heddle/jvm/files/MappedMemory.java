@@ -34,7 +34,7 @@ public final class MappedMemory {
         this.capacity = capacity;
     }
 
-    /** Returns at least this many bytes of uninitialized memory. */
+    /** Returns at least the given number of bytes of uninitialized memory. */
     static synchronized MappedMemory reserve(long bytes) {
         long capacity = Math.max(MIN_BYTES, Long.highestOneBit(bytes) * GROWTH);
         for (int i = 0; i < UNUSED.size(); i++) {

@@ -18,7 +18,7 @@ public final class OpenFile {
     private final Location location;
     private final Set<StandardOpenOption> options;
 
-    /** The names that a listing has not returned yet, or null before it begins. */
+    /** The remaining entries of a directory listing, or null if no listing has started. */
     private Iterator<String> listing;
 
     OpenFile(SimulatedFileSystem files, Location location, Set<StandardOpenOption> options) {

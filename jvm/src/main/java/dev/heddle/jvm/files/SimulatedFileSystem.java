@@ -205,7 +205,7 @@ public final class SimulatedFileSystem {
         changeNames(null, at, inode);
     }
 
-    /** Removes a name. */
+    /** Removes a directory entry. */
     public void remove(Location at, boolean isDirectory) throws ErrnoException {
         Inode inode = at.existing();
         at.requireChangeable();
@@ -267,7 +267,7 @@ public final class SimulatedFileSystem {
         Errno.EIO.raiseIf(host.disk().fails(DiskError.WRITE));
     }
 
-    /** Returns the free space. Only a fault changes it. */
+    /** Returns the free space. It is constant unless a fault is injected. */
     public long freeBytes() {
         return host.disk().isDue(DiskError.FULL) ? 0 : TOTAL_BYTES / 2;
     }

@@ -23,7 +23,7 @@ final class WriteBack {
     private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /**
-     * A name change.
+     * A change to directory entries.
      *
      * @param concerned the file and its directories; forcing any of them makes the change durable
      * @param from the name that was removed, with its former file, or null

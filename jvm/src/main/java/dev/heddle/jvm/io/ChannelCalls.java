@@ -23,7 +23,7 @@ public final class ChannelCalls {
     /** The return value that tells the JDK to copy the bytes itself instead of using a kernel fast path. */
     static final int UNSUPPORTED_CASE = -6;
 
-    /** The class that declares these methods up to Java 19, and from Java 20 on. */
+    /** The names of the class that declares these methods, before and since Java 20. */
     private static final String OLD = "sun.nio.ch.FileDispatcherImpl.";
     private static final String NEW = "|sun.nio.ch.UnixFileDispatcherImpl.";
 

@@ -21,7 +21,7 @@ public final class FileCalls {
     private static final String ANY = "java.io.FileSystem.";
     private static final String UNIX = "java.io.UnixFileSystem.";
 
-    /** The bits in the result of {@link #attributes}. */
+    /** The flags returned by {@link #attributes}. */
     private static final int EXISTS = 1;
     private static final int REGULAR = 2;
     private static final int DIRECTORY = 4;

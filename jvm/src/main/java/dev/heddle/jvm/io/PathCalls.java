@@ -237,7 +237,7 @@ public final class PathCalls {
         return 0;
     }
 
-    // ---- listing: a listing is the negated descriptor of its directory ----
+    // ---- listing: a directory stream is identified by its negated descriptor ----
 
     public static boolean isListing(long listing) {
         return listing < 0;

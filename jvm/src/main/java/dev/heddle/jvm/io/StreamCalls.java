@@ -41,7 +41,7 @@ public final class StreamCalls {
 
     private static final long APPENDS = Memory.offset(FileDescriptor.class, "append");
 
-    // Some native methods are public. They are replaced entirely, so these methods handle real files in their place.
+    // Public native methods are replaced entirely, so these fallbacks handle real files.
     private static final String DISPATCHER = "sun.nio.ch.FileDispatcherImpl";
     private static final MethodHandle REAL_SEEK =
             Unix.method(DISPATCHER, "seek0", MethodType.methodType(long.class, FileDescriptor.class, long.class));

@@ -31,7 +31,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 public final class BranchProbes implements Opcodes {
 
-    /** A class with a longer method gets no probes, to leave room for the rewriting that the simulation depends on. */
+    /** The method size above which a class gets no probes, to leave room for the simulation's own instrumentation. */
     private static final int MAX_INSTRUCTIONS = 10_000;
     private static final String SELF = Type.getInternalName(BranchProbes.class);
     private static final String FLAGS = "(Ljava/lang/Class;I)[Z";
@@ -107,8 +107,7 @@ public final class BranchProbes implements Opcodes {
     }
 
     /**
-     * The strategy that stores the flags at the start of each method. Their lookup is added later, once their number
-     * is known.
+     * The JaCoCo strategy that loads the probe array on method entry. The array lookup is added once its size is known.
      */
     private static final class Lookups implements IProbeArrayStrategy {
 

@@ -24,7 +24,7 @@ final class Collector {
 
     /** An object with a weak reference or a cleaner. */
     private static final class Watched {
-        /** Null during a collection. */
+        /** A strong reference to the object, which is cleared during a collection. */
         Object object;
         WeakReference<Object> probe;
         Runnable cleaner;

@@ -41,10 +41,7 @@ public final class OutsideCalls {
         };
     }
 
-    /**
-     * Suspends a process node forever, because its standard input stays empty. On any other node, the read is a blocked
-     * call.
-     */
+    /** Handles a read from standard input, which waits forever in a process and is rejected on any other node. */
     private static void beforeInput() {
         if (ThreadCalls.runsNode() && !SimulatedProcess.current().hasPeers()) {
             throw Carrier.refusal("read from standard input",

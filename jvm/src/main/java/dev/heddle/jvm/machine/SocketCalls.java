@@ -112,7 +112,7 @@ public final class SocketCalls {
         throw new UnknownHostException(host + ": no simulated node or service has this name");
     }
 
-    /** A machine finds its own names in its hosts file, and observers must not change the cache. */
+    /** Resolves a host name. The machine's own names, and lookups by the engine, bypass the cache. */
     private static NameServer.Lookup lookUp(String host, SimulatedProcess process) {
         if (host.equalsIgnoreCase(LOCALHOST)) {
             return new NameServer.Lookup(InetAddress.getLoopbackAddress(), false, 0);

@@ -36,9 +36,9 @@ public final class Connection implements Impairments.Flow {
     final NetworkPath path;
     final DelayLine outgoing;
 
-    /** Matches the impairments that the server at this end applies itself. */
+    /** Selects the network faults that the server simulates itself, such as an error status. */
     Predicate<Impairment> carriesOut = impairment -> false;
-    /** The server-applied impairments that have hit this end. */
+    /** The injected network faults that the server has yet to apply. */
     final Deque<Impairments.Hit> impairments = new ArrayDeque<>();
 
     /** Returns the socket's schedule of keep-alive probes, or null if it sends none. */
@@ -209,7 +209,7 @@ public final class Connection implements Impairments.Flow {
         return timedOut;
     }
 
-    /** Applies an update from the peer, which proves that the peer is alive. */
+    /** Processes a segment from the peer, and records that the peer is alive. */
     private void hear(Runnable update) {
         if (!isExternal()) {
             node.host().reachPeer();

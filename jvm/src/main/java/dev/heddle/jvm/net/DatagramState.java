@@ -63,7 +63,7 @@ final class DatagramState extends SocketState {
         }
     }
 
-    /** A loopback address also reaches the other nodes, so only its port counts. */
+    /** Returns true if an address matches the connected peer. For loopback addresses, only the port is compared. */
     private boolean isPeer(InetSocketAddress source) {
         return source.equals(remote) || remote.getPort() == source.getPort()
                 && (UdpNetwork.isLocal(remote) || UdpNetwork.isLocal(source));

@@ -41,7 +41,7 @@ final class DelayLine {
         }
     }
 
-    /** Delivers everything in the receiver's next step. */
+    /** Delivers all delayed segments in the receiver's next step. */
     void hurry() {
         if (timer != null && port.cancel(timer)) {
             timer = new EnvironmentTimer(receiver, TimerKind.TCP_BYTES.label(), port.nowNanos(), () -> {

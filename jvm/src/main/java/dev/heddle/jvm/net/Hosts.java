@@ -19,7 +19,7 @@ public final class Hosts {
     private static final int SERVICES = 1;
     private static final int MOVED = 100;
 
-    /** @param owner the node whose address changes the host follows, or null */
+    /** @param owner the node that this host's address is tied to, or null */
     private record Host(int network, int number, Node owner) {}
 
     /** A host's current or former address. */

@@ -2,7 +2,7 @@ package dev.heddle.jvm.net;
 
 import dev.heddle.harness.delivery.Node;
 
-/** The route between the two ends of a connection. A path that has gone silent stays silent. */
+/** The route between the two ends of a connection. Once a path stops forwarding segments, it never recovers. */
 final class NetworkPath {
     /** The ways a path can treat segments. */
     enum State {

@@ -41,7 +41,7 @@ final class ReceiveBuffer {
         return received.stream().mapToInt(ByteBuffer::remaining).sum();
     }
 
-    /** Removes as many bytes as fit, and returns their number. */
+    /** Moves as many bytes as fit into the buffer, and returns the number moved. */
     int read(ByteBuffer into) {
         int before = into.position();
         while (into.hasRemaining() && !received.isEmpty()) {

@@ -15,7 +15,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** A simulated channel: its state as a selector sees it, and the rules that both kinds of channel follow. */
+/** The state and behavior shared by simulated selectable channels. */
 interface Selectable extends NetworkChannel {
 
     SocketState state();

@@ -180,7 +180,7 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Selectab
 
     @Override
     protected void implConfigureBlocking(boolean block) {
-        // Each operation checks isBlocking.
+        // Nothing to do: each operation checks isBlocking() itself.
     }
 
     /** The view of this channel as a socket. */

@@ -25,7 +25,7 @@ final class SimulatedDatagramImpl extends DatagramSocketImpl {
             IP_TOS, StandardSocketOptions.IP_TOS, SO_REUSEADDR, StandardSocketOptions.SO_REUSEADDR,
             SO_BROADCAST, StandardSocketOptions.SO_BROADCAST);
 
-    /** The fields of a packet. Its public length setter also limits the length of later datagrams. */
+    /** The packet fields that are accessed directly, because {@code setLength} would also truncate later datagrams. */
     private static final long CAPACITY = Memory.offset(DatagramPacket.class, "bufLength");
     private static final long LENGTH = Memory.offset(DatagramPacket.class, "length");
 

@@ -85,7 +85,7 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Select
 
     @Override
     protected void implConfigureBlocking(boolean block) {
-        // Each operation checks isBlocking.
+        // Nothing to do: each operation checks isBlocking() itself.
     }
 
     /** The view of this channel as a socket. */

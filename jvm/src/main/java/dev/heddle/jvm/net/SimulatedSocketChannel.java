@@ -227,6 +227,6 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
 
     @Override
     protected void implConfigureBlocking(boolean block) {
-        // Each operation checks isBlocking.
+        // Nothing to do: each operation checks isBlocking() itself.
     }
 }

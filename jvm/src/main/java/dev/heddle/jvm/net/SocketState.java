@@ -21,7 +21,7 @@ class SocketState {
 
     final SocketOwner host;
     final OptionValues options;
-    /** Null unless the socket has started connecting, or was accepted. */
+    /** The connection, or null unless the socket has started connecting or was accepted. */
     Connection connection;
 
     private final WaitQueue waiting;

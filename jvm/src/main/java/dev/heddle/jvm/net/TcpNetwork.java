@@ -44,7 +44,7 @@ public final class TcpNetwork implements Impairments.Sockets {
     private final Set<Integer> usedPorts = new HashSet<>();
     private final List<Connection> connections = new ArrayList<>();
     private final Map<Integer, Supplier<Wiretap>> taps = new HashMap<>();
-    /** The node behind each address that the application uses for a service. */
+    /** The node that serves each service address. */
     private final Map<InetSocketAddress, Node> services = new HashMap<>();
     private final Map<Integer, Runnable> onDemand = new HashMap<>();
     private int freePorts;

@@ -62,10 +62,7 @@ public final class AccessNotes {
         return step == steps.getAsLong();
     }
 
-    /**
-     * Counts an access or an operation. Returns false once the step has performed so many that it must be a long
-     * computation.
-     */
+    /** Counts an access or operation, and returns false once the limit per step is exceeded. */
     public boolean admits() {
         if (!hasAny()) {
             step = steps.getAsLong();

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public enum CallEffect {
 
-    /** The method may not touch the contents at all, or may take a lock first. */
+    /** The effect is unknown: the method may not access the contents, or may take a lock first. */
     UNKNOWN,
     READS,
     /** The call changes only the value of one key, or the position of one iterator. */

@@ -28,7 +28,7 @@ public final class NearMisses {
         boolean written;
     }
 
-    /** The objects of a variable, most recently used first. */
+    /** The recently accessed objects for one variable, most recent first. */
     private static final class Recent {
         final List<Use> uses = new ArrayList<>();
         final Set<String> conflictingLocations = new HashSet<>();

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The rules that decide whether a data race is reported as a failure or a remark, or is ignored. */
+/** The rules that decide whether a data race is reported as a failure or a warning, or is ignored. */
 public final class RaceReports {
     private final Port port;
     private final ProjectSettings settings;

@@ -29,7 +29,7 @@ public final class UnsafeObjects {
             + ")\\$(?!.*Entry$).+"
             + "|scala\\.collection\\.mutable\\.(ArrayBufferView|CheckedIndexedSeqView\\$CheckedIterator)");
     private static final Pattern BACKING = Pattern.compile("this\\$0|\\$outer|map|m|c|i|root|underlying|(.*\\$)?self");
-    /** The values of {@link #offsets} for classes that are not views. */
+    /** The sentinel values in {@link #offsets} for classes that are not views. */
     private static final long UNSAFE_ITSELF = -1;
     private static final long OTHER = -2;
     /** The number of oldest and of newest objects that are remembered for each allocation site. */

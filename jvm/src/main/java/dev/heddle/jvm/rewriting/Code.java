@@ -78,7 +78,7 @@ final class Code implements Opcodes {
         return values;
     }
 
-    /** Returns the cast that converts a handler's result to the given type. */
+    /** Returns the cast instruction that converts a handler's result to the given type. */
     static InsnList cast(Method handler, Type wanted) {
         return handler.getReturnType() == Object.class && !wanted.equals(OBJECT)
                 ? of(new TypeInsnNode(CHECKCAST, wanted.getInternalName()))
@@ -120,7 +120,7 @@ final class Code implements Opcodes {
         local = method.maxLocals;
         for (Type value : values) {
             if (value.getSort() >= Type.ARRAY) {
-                // The variable must not keep its object from being collected.
+                // Clear the temporary variable, so that the object can be garbage collected.
                 list.add(of(new InsnNode(ACONST_NULL), new VarInsnNode(ASTORE, local)));
             }
             local += value.getSize();

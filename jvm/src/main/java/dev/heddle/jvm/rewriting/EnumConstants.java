@@ -30,7 +30,7 @@ public final class EnumConstants implements Opcodes {
     /** The name of the generated method that returns the class of each constant: {@code Class[] ()}. */
     public static final String CLASSES = "heddle$constantClasses";
 
-    /** The copies of the constructors. */
+    /** The name of the generated methods that replace the constructors. */
     public static final String CONSTRUCT = "heddle$construct";
 
     private static final String ENUM = "java/lang/Enum";
@@ -157,7 +157,7 @@ public final class EnumConstants implements Opcodes {
         type.methods.add(classList);
     }
 
-    /** Makes a method call the copies instead of the constructors. */
+    /** Replaces a method's constructor calls with calls to the generated equivalents. */
     private void callCopies(MethodNode method, String enumName, int opcode) {
         for (AbstractInsnNode code : method.instructions.toArray()) {
             if (code instanceof MethodInsnNode call && call.name.equals(CONSTRUCTOR)) {

@@ -16,7 +16,7 @@ public final class Handlers {
     public static final int VOLATILE = 2;
     /** The placeholder method name used when a collection is passed to a call that reads it. */
     public static final String READS_ALL = "";
-    /** The variable that stands for an object's intrinsic lock and wait set. */
+    /** The pseudo-field that represents an object's intrinsic lock and wait set. */
     public static final String MONITOR = "monitor";
     private static final String[] READING_PREFIXES = ("get is has contains peek size length first last element index "
             + "to forEach iterator stream keySet keys values entrySet intValue longValue available remaining")

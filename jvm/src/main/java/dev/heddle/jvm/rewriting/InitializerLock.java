@@ -26,7 +26,7 @@ public final class InitializerLock {
     private final ToLongFunction<Thread> cpuNanos;
     /** The thread of each initializer that the owner is running, most recent first. */
     private final Deque<Thread> runners = new ArrayDeque<>();
-    /** A simulation, a thread outside of all simulations, or null. */
+    /** The holder of the lock: a simulation, a thread outside of all simulations, or null. */
     private Object owner;
     private long changes;
     /** True if a caller has given up since the last change, so that the next caller need not wait again. */

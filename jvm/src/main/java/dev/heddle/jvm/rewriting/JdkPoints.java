@@ -32,7 +32,7 @@ import org.objectweb.asm.tree.MethodNode;
  */
 public final class JdkPoints implements ClassFileTransformer, Opcodes {
     private static final String PACKAGE = "java.util.concurrent.";
-    /** The classes that get points, with their nested classes. Locks and atomics behave as if they had none. */
+    /** The classes that get preemption points, including nested classes. Locks and atomics stay indivisible. */
     private static final List<String> MARKED = List.of("ConcurrentHashMap", "ConcurrentLinkedQueue",
             "ConcurrentLinkedDeque", "ConcurrentSkipListMap", "CopyOnWriteArrayList", "ArrayBlockingQueue",
             "LinkedBlockingQueue", "LinkedBlockingDeque", "PriorityBlockingQueue", "DelayQueue", "CompletableFuture");
@@ -42,7 +42,7 @@ public final class JdkPoints implements ClassFileTransformer, Opcodes {
      */
     private static final Set<String> ATOMIC = Set.of("initTable", "addCount", "tryPresize", "helpTransfer",
             "treeifyBin", "putTreeVal", "removeTreeNode", "find", "tryGrow", "fullyLock", "<clinit>");
-    /** The classes that may lie between the application and a point. They have no caches and no untracked locks. */
+    /** The cache-free classes without untracked locks, which may lie between the application and a preemption. */
     private static final Pattern TRANSPARENT = Pattern.compile("java\\.(lang\\.(Iterable|String|StringBuilder)"
             + "|util\\.(\\w*(Map|Set|List|Queue|Deque)|\\w*Collections?|Iterator|Spliterators?|stream\\.\\w+"
             + "|concurrent\\.(Concurrent\\w+|CopyOnWrite\\w+|" + String.join("|", MARKED) + ")))(\\$.*)?");
@@ -59,7 +59,7 @@ public final class JdkPoints implements ClassFileTransformer, Opcodes {
         this.handlers = handlers;
     }
 
-    /** Adds the points. Must be called outside of any simulation. */
+    /** Adds the preemption points. Must be called outside of any simulation. */
     void install(Instrumentation jvm) {
         try {
             for (String name : MARKED) {
@@ -99,7 +99,7 @@ public final class JdkPoints implements ClassFileTransformer, Opcodes {
         }
     }
 
-    /** Returns the marked class, or null if another copy of Heddle in this JVM has marked it. */
+    /** Returns the instrumented class, or null if another copy of Heddle in this JVM has already instrumented it. */
     private byte[] mark(byte[] bytes) {
         ClassNode type = Code.read(bytes, 0);
         String point = callOf(Handlers.Fixed.SYNCHRONIZE_INSIDE).name;
@@ -139,8 +139,8 @@ public final class JdkPoints implements ClassFileTransformer, Opcodes {
     }
 
     /**
-     * Returns true if the application has called the method in which the calling thread has reached a point. Must be
-     * called outside of the simulation.
+     * Returns true if the current preemption point is in a JDK method called by the application. Must be called outside
+     * of the simulation.
      */
     public static boolean isCalledByApplication() {
         return WALKER.walk(frames -> isCalledByApplication(frames.iterator()));

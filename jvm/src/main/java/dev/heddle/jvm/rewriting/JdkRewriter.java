@@ -73,7 +73,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             Collections.synchronizedMap(new WeakHashMap<>());
 
     private static volatile JdkRewriter installed;
-    /** The JVM, until its concurrent classes have their preemption points. */
+    /** The instrumentation for adding the JDK's preemption points, or null once they have been added. */
     private static Instrumentation withoutPoints;
 
     private final Handlers handlers;

@@ -17,7 +17,7 @@ import org.objectweb.asm.tree.MethodNode;
  * marked, so no data race is ever reported within a library.
  */
 final class LibraryPoints implements Opcodes {
-    /** The interfaces that may hide a concurrent collection. */
+    /** The interfaces that a concurrent collection may be accessed through. */
     private static final Set<String> COLLECTIONS =
             Set.of("java/util/Map", "java/util/Set", "java/util/Queue", "java/util/Deque");
 
@@ -29,7 +29,7 @@ final class LibraryPoints implements Opcodes {
         this.classes = classes;
     }
 
-    /** Marks a method, unless it is an initializer or belongs to a tool such as a test framework. */
+    /** Adds preemption points to a method, except in initializers and in tools such as test frameworks. */
     void mark(ClassNode type, MethodNode method) {
         // A class without a source file may be generated, under a name that differs between runs.
         String file = type.sourceFile == null ? "unknown" : type.sourceFile.replace(' ', '_');

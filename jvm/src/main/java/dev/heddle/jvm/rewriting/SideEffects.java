@@ -21,8 +21,8 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /**
- * The transformation that marks the instructions which may change the heap. A call to code without such marks counts as
- * a change, unless it is known not to be one.
+ * The transformation that marks the instructions which may change the heap. A call to uninstrumented code is assumed to
+ * have side effects, unless it is known to be read-only.
  */
 final class SideEffects implements Opcodes {
     private static final String COVERAGE = Type.getInternalName(BranchProbes.class);
@@ -51,7 +51,10 @@ final class SideEffects implements Opcodes {
     private final Map<AbstractInsnNode, Effect> effects = new LinkedHashMap<>();
     private final List<MethodInsnNode> takes = new ArrayList<>();
 
-    /** Finds the side effects in a method's original code. One mark lasts until the next call or jump target. */
+    /**
+     * Finds the side effects in a method's original code. A single marker covers all side effects up to the next call
+     * or jump target.
+     */
     SideEffects(Classes classes, ClassNode type, MethodNode method) {
         this.classes = classes;
         this.method = method;

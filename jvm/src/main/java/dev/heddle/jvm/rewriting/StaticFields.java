@@ -242,7 +242,7 @@ public final class StaticFields implements Opcodes {
         add(type, access, SETTER + field.name, descriptor(type, field, false), setter);
     }
 
-    /** Returns the instructions that turn a cell into its value. */
+    /** Returns the instructions that load a field's value from its per-process cell. */
     private static InsnList read(Type value) {
         InsnList code = element(value);
         code.add(new InsnNode(value.getOpcode(IALOAD)));
@@ -252,7 +252,7 @@ public final class StaticFields implements Opcodes {
         return code;
     }
 
-    /** Returns the instructions that turn a cell into an array and an index. */
+    /** Returns the instructions that push the array and index of a field's per-process cell. */
     private static InsnList element(Type value) {
         String element = value.getSort() >= Type.ARRAY ? "Ljava/lang/Object;" : value.getDescriptor();
         return Code.of(new TypeInsnNode(CHECKCAST, "[" + element), new InsnNode(ICONST_0));

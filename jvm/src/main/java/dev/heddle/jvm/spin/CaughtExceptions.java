@@ -3,13 +3,13 @@ package dev.heddle.jvm.spin;
 import dev.heddle.jvm.rewriting.Memory;
 import java.util.Set;
 
-/** The exceptions that one thread has caught since its last wait. Only those with a new stack trace take time. */
+/** The exceptions that a thread has caught since its last wait. Only new stack traces cost simulated time. */
 public final class CaughtExceptions {
 
-    /** The number of exceptions that cost nothing, because libraries catch many while they start. */
+    /** The number of exceptions that consume no simulated time, because libraries catch many during startup. */
     private static final int FREE = 1_000;
 
-    /** The types that the optimizing compiler may preallocate, which must not change their cost. */
+    /** The exception types that the JIT may preallocate. Their simulated cost must not depend on the JIT. */
     private static final Set<Class<?>> IMPLICIT = Set.of(NullPointerException.class, ArithmeticException.class,
             ArrayIndexOutOfBoundsException.class, ArrayStoreException.class, ClassCastException.class);
 
@@ -20,7 +20,7 @@ public final class CaughtExceptions {
         count = 0;
     }
 
-    /** Counts an exception, and returns true if the thread has to pay for it. */
+    /** Counts an exception, and returns true if it consumes simulated time. */
     public boolean charge(Throwable thrown) {
         boolean reused = thrown == previous;
         previous = thrown;

@@ -10,7 +10,7 @@ package dev.heddle.jvm.spin;
 public final class IdleDetector {
     /** The length of a probe. It allows for iterations of nested loops that began before the probe. */
     private static final int PROBE_ITERATIONS = 4;
-    /** The number of iterations between probes doubles up to this limit. */
+    /** The maximum number of iterations between probes. The interval doubles until it reaches this limit. */
     private static final int MAX_PROBE_INTERVAL = 256;
 
     private int interval = PROBE_ITERATIONS;
@@ -36,11 +36,11 @@ public final class IdleDetector {
             probing = true;
             resumeAfter(0);
         }
-        // A loop that reads only plain fields need not ever see a change, so it stays a livelock.
+        // A loop that reads only non-volatile fields may never see a write, so it is treated as a livelock.
         return probing && polled && iterations >= PROBE_ITERATIONS;
     }
 
-    /** Continues the probe after a pause. */
+    /** Resumes idle detection after a pause. */
     public void resumeAfter(long nanos) {
         idleNanos += nanos;
         iterations = 0;
@@ -49,7 +49,7 @@ public final class IdleDetector {
         stale = false;
     }
 
-    /** Ends the probe, if there is one. */
+    /** Records a side effect, which shows that the loop is not idle. */
     public void recordSideEffect() {
         if (probing) {
             int next = idleNanos > 0 ? PROBE_ITERATIONS : Math.min(2 * interval, MAX_PROBE_INTERVAL);
@@ -72,7 +72,7 @@ public final class IdleDetector {
 
     /**
      * Records the start or the end of an interface call. The callee may be JDK code, whose side effects are not traced,
-     * so the call counts as one unless the callee is seen to poll.
+     * so the call counts as a side effect unless the callee is seen to poll.
      */
     public void recordIndirectCall(boolean returned) {
         if (returned && !polledInCall) {

@@ -11,7 +11,7 @@ import java.util.Set;
  * Spring's startup, must not pause, because its poll count depends on what the JDK has cached.
  */
 public final class LoopSampler {
-    /** A thread is in a loop if this many samples in a row show stacks that were seen before. */
+    /** The number of consecutive samples with known stacks after which a thread is considered to be in a loop. */
     private static final int REPEATS_IN_LOOP = 12;
     /** The number of samples after which any work counts as a loop, such as a recursive search with a deadline. */
     private static final int MAX_SAMPLES = 2_000;
@@ -33,7 +33,7 @@ public final class LoopSampler {
         visits.clear();
     }
 
-    /** Returns true if all work counts as a loop by now. */
+    /** Returns true once {@link #MAX_SAMPLES} is reached, after which any work is treated as a loop. */
     public boolean isExhausted() {
         return samples == MAX_SAMPLES;
     }
@@ -49,7 +49,7 @@ public final class LoopSampler {
         return repeats >= REPEATS_IN_LOOP;
     }
 
-    /** Records a visit to a preemption point, and returns false if a long loop has passed it often enough. */
+    /** Records a visit to a preemption point, and returns false if a long loop has exceeded the visit limit. */
     public boolean admits(String location) {
         boolean admitted = !skips(location);
         if (admitted && isRepeating()) {

@@ -1,8 +1,8 @@
 package dev.heddle.jvm.spin;
 
-/** A thread's request to be told of its side effects and loop iterations, which are too frequent to report always. */
+/** A per-thread switch for tracing side effects and loop iterations, which is too expensive to leave on. */
 public final class Tracing {
-    /** The number of requests in this JVM. A thread needs to see only its own, so the field is not volatile. */
+    /** The number of threads being traced. Not volatile, because a thread needs to see only its own updates. */
     private static int requests;
 
     private boolean requested;

@@ -1,2 +1,2 @@
-/** The detection of loops that only wait. */
+/** Detection of busy-wait loops. */
 package dev.heddle.jvm.spin;

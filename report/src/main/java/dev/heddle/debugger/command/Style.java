@@ -10,6 +10,6 @@ public enum Style {
     EFFECT,
     /** A violation. */
     ALERT,
-    /** A remark. */
+    /** An informational message. */
     NOTE
 }

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 
 /** The record of an execution with the {@linkplain Note notes} on its steps. Steps are identified by their index. */
 final class AnnotatedExecution implements StepListener {
-    /** Later steps are not recorded, because their notes would not fit into memory. */
+    /** The maximum number of recorded steps, which keeps their notes from exhausting memory. */
     static final int MAX_STEPS = 300_000;
     /** The id of the note saying that a node has restarted as a new process. */
     static final String PROCESS = "<process>";

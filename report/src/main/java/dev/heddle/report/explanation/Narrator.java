@@ -76,7 +76,7 @@ public final class Narrator {
         }
     }
 
-    /** Returns null if there is no such step, or if the schedule cannot run without the bugs. */
+    /** Returns the first step that differs without the seeded bugs, or null if none can be found. */
     private FirstDifference difference(Replays withoutBugs) {
         try {
             return withoutBugs == null ? null : FirstDifference.between(failing,

@@ -55,7 +55,7 @@ final class Relevance {
     private static final int FEW_CHANGES = 3;
     private static final double THRESHOLD = 0.12;
     private static final int MAX_SUBJECTS = 2;
-    /** The length below which a key would occur in too many values by chance. */
+    /** The minimum length of a key. Shorter keys would match too many values by chance. */
     private static final int MIN_KEY_LENGTH = 3;
 
     private final Sentences sentences;
@@ -69,7 +69,7 @@ final class Relevance {
         relevance = new double[end + 1];
     }
 
-    /** Ensures that a step is shown. If it cannot be shown, only its causes count. */
+    /** Ensures that a step is shown. If the step has no description, only its causes gain relevance. */
     void require(int step) {
         int known = step;
         while (known >= relevance.length) {

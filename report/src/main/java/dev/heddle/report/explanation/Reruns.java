@@ -27,7 +27,7 @@ final class Reruns {
     /** The number of variants that are tried even if one of them has more steps than the budget. */
     private static final int MIN_VARIANTS = 4;
 
-    /** A variant in simulated time runs this much longer, because its violation may merely occur later. */
+    /** The extra simulated time that a variant runs for, in case the violation is merely delayed. */
     private static final long OVERTIME_NANOS = 30_000_000_000L;
 
     private final Replays replays;

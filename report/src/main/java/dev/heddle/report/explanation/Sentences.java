@@ -238,7 +238,7 @@ public final class Sentences {
                 && (!done.isEmpty() || run.kind() == TaskKind.SQL || run.kind() == TaskKind.SQL_RESULT);
     }
 
-    /** Returns true if a step only polls in a continuously running loop. */
+    /** Returns true if a step does nothing but poll in a busy loop. */
     private boolean onlyPolls(int step, List<Note> done) {
         return execution.has(step, Kind.WAIT) && done.stream().allMatch(effect -> effect.kind() == Kind.WAIT)
                 && visits.getOrDefault(rarestLocation(step), 0L) > POLLING_VISITS;

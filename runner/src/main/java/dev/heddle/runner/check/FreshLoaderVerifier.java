@@ -15,7 +15,7 @@ import java.nio.file.Path;
 final class FreshLoaderVerifier implements Verifier {
     private final LoadedScenario scenario;
     private final CallingTest test;
-    /** Null until the first failure. */
+    /** The factory with freshly loaded classes, or null until the first failure. */
     private TargetFactory factory;
 
     FreshLoaderVerifier(LoadedScenario scenario, CallingTest test) {

@@ -80,7 +80,7 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
                             new Entry(entry.failures, entry.schedule + line.replaceFirst("^" + INDENT, "") + "\n"));
                 } else if (!line.isBlank() && !line.startsWith("#")) {
                     name = line.strip();
-                    // A merge of two branches can list a name twice. All signatures count, and the last schedule.
+                    // After a Git merge, a name may appear twice. Keep all its signatures and its last schedule.
                     entries.put(name, new Entry(entries.getOrDefault(name, Entry.EMPTY).failures, ""));
                 }
             }

@@ -26,7 +26,7 @@ import java.util.SortedMap;
  * @param search null for existing tests
  */
 public record ShardResult(int module, Shard shard, List<TestVerdict> verdicts, Search search) {
-    /** Increase the version whenever a record that is part of a result changes. */
+    /** The format version. Increase it whenever a record that is part of a result changes. */
     private static final int VERSION = 2;
 
     /**

@@ -10,7 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Reruns executions that failed in other processes. Rejects the target if any of them passes. */
+/** Reruns executions that failed in other processes. If any passes, the target is reported as nondeterministic. */
 public final class RepeatedFailures implements ExecutionQueue {
     private final Queue<Long> executions;
     /** The execution that each thread is running, until it reports a failure. */

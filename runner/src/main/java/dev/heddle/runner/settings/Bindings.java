@@ -6,14 +6,14 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * The rows of {@link Settings} that apply themselves to one type of options.
+ * The bindings from {@link Settings} to one type of options object.
  *
  * @param <O> the immutable options
  */
 final class Bindings<O> {
     private final List<BiFunction<O, SettingValues, O>> effects = new ArrayList<>();
 
-    /** Returns a row's binding. The effect applies only if the setting is specified or has a default. */
+    /** Returns a binding for a setting. The effect applies only if the setting is specified or has a default. */
     <T> Consumer<Setting<T>> bind(BiFunction<O, T, O> effect) {
         return setting -> effects.add(
                 (options, values) -> values.find(setting).map(value -> effect.apply(options, value)).orElse(options));

@@ -21,17 +21,17 @@ public record Setting<T>(String name, ValueType<T> type, Role role, String help)
      * The subject of a setting. It determines which commands accept the setting, and where the reference page lists it.
      */
     public enum Topic {
-        /** The system under test. A schedule records these settings. */
+        /** Settings for the system under test. They are recorded in schedules. */
         TARGET,
-        /** The generation of each execution. */
+        /** Settings that control how each execution is generated. */
         EXECUTION,
-        /** The invariants, which can also be changed for a saved schedule. */
+        /** Settings that select invariants. They can also be changed when replaying a schedule. */
         CHECKS,
-        /** The search as a whole. */
+        /** Settings for the search as a whole. */
         SEARCH,
-        /** The work of one process. Only these settings may differ among the processes that share a search. */
+        /** Per-process settings. Only these settings may differ among the processes that share a search. */
         PROCESS,
-        /** The whole JVM. The code that needs such a setting reads its system property. */
+        /** JVM-wide settings, which are read directly from system properties. */
         JVM
     }
 

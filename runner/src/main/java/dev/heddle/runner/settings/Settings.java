@@ -43,7 +43,7 @@ import java.util.function.Consumer;
  * variable, a Maven configuration element, a name for {@code Fuzzer.set}, and a row in docs/settings.md.
  */
 public final class Settings {
-    // The options that a row can bind its value to
+    // The options objects that a setting can be bound to.
     static final Bindings<Header> HEADER = new Bindings<>();
     static final Bindings<Limits> LIMITS = new Bindings<>();
     static final Bindings<FuzzSettings> EVENTS = new Bindings<>();

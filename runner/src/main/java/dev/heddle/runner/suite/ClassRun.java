@@ -32,7 +32,7 @@ final class ClassRun {
 
     /** The reason why the class cannot be run, or null. */
     private volatile Throwable broken;
-    /** The number of tests whose failures were settled when the class was last evaluated. */
+    /** The number of tests with confirmed failures when the class was last evaluated. */
     private volatile long judgedFailures;
 
     /** @param stopped returns true if the run has to end early */

@@ -38,7 +38,7 @@ final class ClassSearch {
     /** The number of consecutive duplicate schedules after which a class's time-limited search stops. */
     private static final int MAX_REPETITIONS = 1_000;
 
-    /** A focus that matches no test, so that an execution runs all tests but does not check their threads. */
+    /** A test filter that matches no test, so that an execution runs all tests but does not check their threads. */
     private static final String TESTS_ONLY = "(tests)";
 
     final Set<Remark> remarks = ConcurrentHashMap.newKeySet();
@@ -51,7 +51,7 @@ final class ClassSearch {
 
     /** The names by which the framework can select tests, in order. */
     private final Set<String> known = new LinkedHashSet<>();
-    /** The tests that are unsupported or exceeded a limit, each with its trial. They do not run again. */
+    /** The tests that no longer run because they are unsupported or exceeded a limit, each with its trial. */
     private final Map<String, Trial> retired = new LinkedHashMap<>();
     /**
      * The tests that run only under the default schedule, because nothing runs concurrently with them and time is
@@ -61,7 +61,7 @@ final class ClassSearch {
     /** The tests that were planned in an execution that ended normally. */
     private final Set<String> offered = new HashSet<>();
 
-    /** The retired tests that have already been retried in search of a quick pass. */
+    /** The excluded tests that have already been retried to see whether they pass quickly in another schedule. */
     private final Set<String> retried = new HashSet<>();
     /** The trials that finished before a lower-numbered trial. Results are counted in numerical order. */
     private final Map<Integer, Trial> uncounted = new HashMap<>();
@@ -313,7 +313,7 @@ final class ClassSearch {
         return trial;
     }
 
-    /** Returns the tests retired in a trial or, if there are none, the test that ended the trial early. */
+    /** Returns the tests to exclude after a trial or, if there are none, the test that ended the trial early. */
     private List<String> obstacles(Trial trial) {
         List<String> tests = trial.tests();
         List<String> uncontrolled = tests.stream().filter(test -> trial.uncontrolled(test) != null).toList();
@@ -350,8 +350,8 @@ final class ClassSearch {
     }
 
     /**
-     * Counts new results. After a test is retired, later tests count only if they are unsupported, because the retired
-     * test may have affected them.
+     * Counts new results. Once a test is excluded, later results count only if they are unsupported, because the
+     * excluded test may have affected them.
      */
     private void count(Trial trial, int number, Set<String> counted) {
         boolean trusted = true;

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The knowledge that the search takes from a class's default schedule. It takes none from other executions, because a
- * schedule would then depend on the worker that runs it.
+ * The profile of a class's default schedule, which guides the search. Other executions are not profiled, because a
+ * schedule would then depend on which worker runs it.
  *
  * @param shared the variables that several threads access
  * @param byTest the surveys in the order of the tests

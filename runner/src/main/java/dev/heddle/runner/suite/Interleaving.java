@@ -66,7 +66,7 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
         return with == null ? subject : subject.with(with.equals(WHOLE_CLASS) ? List.of() : with.lines().toList());
     }
 
-    /** Returns the check that a target with these options makes. */
+    /** Returns the {@link TestCheck} selected by the given target options. */
     static TestCheck check(String test, Map<String, String> options) {
         return new TestCheck(test, options.getOrDefault(WARNING, ""));
     }

@@ -70,7 +70,7 @@ final class NormalResults {
                 });
     }
 
-    /** Returns true if the thread that kept a normal JVM busy belongs to this test, and not to another one. */
+    /** Returns true if this test, rather than another, left a busy thread in the run without Heddle. */
     private boolean isBusyAlone(TestVerdict verdict, ClassVerdicts.Result run, Duration limit) {
         TestSelection alone = new TestSelection(verdict.className(), List.of(verdict.test()));
         return run.comparable().size() == 1 || runs.run(alone, COMPARISON, limit).containsKey(NormalRun.BUSY);

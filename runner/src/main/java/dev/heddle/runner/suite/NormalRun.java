@@ -60,10 +60,10 @@ final class NormalRun {
 
     private static final int SHOWN_OUTPUT_LINES = 10;
 
-    /** Held during a run. A build would run its classes one after the other, and they may use the same real port. */
+    /** The lock that serializes runs, because test classes may bind the same real port. */
     private static final Object ONE_AT_A_TIME = new Object();
 
-    /** In the test JVM: the failure of the test that reached the time limit, or null. */
+    /** The failure of the test that reached the time limit, or null. Used only in the child JVM. */
     private static volatile Throwable timeout;
 
     private final TestClasses classes;

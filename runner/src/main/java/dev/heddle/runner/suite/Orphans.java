@@ -11,7 +11,7 @@ import java.util.List;
 final class Orphans {
     private Orphans() {}
 
-    /** Returns a remark for each regression schedule whose class is not on the classpath. */
+    /** Returns a warning for each regression schedule whose class is not on the classpath. */
     static List<Remark> withoutClass(SuiteOptions options) {
         try (PlainClassLoader loader = new PlainClassLoader(options.classes().path())) {
             return options.kept().stream().map(SuiteOptions::subject).map(TestSelection::className)

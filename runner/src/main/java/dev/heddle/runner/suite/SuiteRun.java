@@ -71,7 +71,7 @@ public final class SuiteRun {
         return this;
     }
 
-    /** Sets whether a warning fails its test. It always does if only its schedule is replayed. Returns this run. */
+    /** Sets whether warnings fail their tests, as they always do in a single-schedule replay. Returns this run. */
     public SuiteRun failingOnWarnings(boolean fail) {
         failsOnWarnings = fail || options.plan().executions() == 0;
         return this;

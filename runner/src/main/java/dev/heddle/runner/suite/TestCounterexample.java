@@ -63,7 +63,7 @@ final class TestCounterexample implements Counterexample {
         if (tally.failing.excess(test) != null || tally.kept && tally.passing != null && tally.isListed()) {
             return false;
         }
-        // A replay cut short by a stop request proves nothing.
+        // If a stop request interrupted the replay, its result is inconclusive.
         repeats = executor.isStopped() || executor.replay(tally.failing.interleaving(), test).failed(test)
                 || executor.isStopped();
         return repeats;
@@ -91,7 +91,7 @@ final class TestCounterexample implements Counterexample {
     private void lookForPass() {
         if (tally.isOpen()) {
             TestSelection all = examples.failing.interleaving().selection();
-            // The other tests in a large class would take most of the time.
+            // Run this test alone if possible, because the rest of a large class would take most of the time.
             TestSelection alone = alone();
             boolean failsAlone = failsAlike(executor.replay(Interleaving.fixed(alone, plan.beginsAt()), test));
             examples = search(failsAlone ? alone : all, ClassSearch.FEWEST_SCHEDULES, examples);

@@ -120,8 +120,8 @@ public final class TestDiscovery {
     }
 
     /**
-     * Also returns true for a test that cannot be loaded, so that it fails with the reason. Library jars contain
-     * such classes too, so a class in a jar counts only if the user specified the class or the jar.
+     * Returns true if a class has tests, or cannot be loaded and should therefore be reported as a failure. Library
+     * jars contain such classes too, so a class in a jar counts only if the user specified the class or the jar.
      */
     private boolean hasTests(String name, ClassLoader loader, TestFramework frameworks, boolean named) {
         try {

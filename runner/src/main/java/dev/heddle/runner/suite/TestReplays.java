@@ -47,8 +47,8 @@ final class TestReplays implements Experiment, Replays {
     }
 
     /**
-     * Tries to replace a preemption and its wait by a wait of one of the steps that follow. Often the preemption only
-     * delays a message that the code was about to send.
+     * Tries to replace a preemption with a simple delay of one of the following steps. Often the preemption only delays
+     * a message that the code was about to send.
      */
     private Interleaving withOneWait(Interleaving minimal, Trial failing) {
         List<Event> events = minimal.deviations();

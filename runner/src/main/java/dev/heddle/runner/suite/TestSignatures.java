@@ -30,7 +30,7 @@ final class TestSignatures {
     FailureSignature of(Trial trial, String test) {
         TestFailure failure = trial.failures().get(test);
         if (trial.excess(test) != null || failure.location().isEmpty()) {
-            // A watchdog stops a test at an arbitrary line.
+            // Omit the location, because the watchdog stops a test at an arbitrary line.
             return new FailureSignature(failure.type(), List.of(), List.of(), List.of());
         }
         Throwable thrown = trial.progress().result(test).thrown();

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The thread problems in all schedules of a class, and the decision which of them are warnings.
+ * A collector of thread problems across a class's schedules, which decides which of them to report as warnings.
  *
- * <p>A death or a deadlock always is. A thread that merely waits may be an idle worker, so it needs a witness: a
- * schedule in which the same thread starts and ends.
+ * <p>Uncaught exceptions and deadlocks are always reported. A waiting thread may be an idle worker, so it is reported
+ * only if the same thread terminates in another schedule.
  */
 final class ThreadWarnings {
     /** The maximum number of warnings for a test. Explaining one may take a minute. */
     private static final int MAX_WARNINGS = 3;
-    /** The number of schedules in which a wait may turn out to be merely long, before it is ignored. */
+    /** The maximum number of replays spent on confirming that a thread is blocked, and not just slow. */
     private static final int MAX_REPLAYS = 5;
 
     private final Map<TestCheck, Suspect> suspects = new LinkedHashMap<>();
@@ -28,7 +28,10 @@ final class ThreadWarnings {
     private final Map<String, TestTally> checked = new HashMap<>();
     private final Map<Origin, Trial> witnesses = new HashMap<>();
 
-    /** A thread's identity across comparable trials. A test that fails or is left out may have had to stop it. */
+    /**
+     * A thread's identity across runs. Runs are comparable only if the same tests passed, because any of them might
+     * stop the thread.
+     */
     private record Origin(TestSelection selection, List<String> passed, String test, String calls) {
         static Origin of(Trial trial, List<String> passed, String test, String calls) {
             return new Origin(trial.interleaving().selection(), passed, test, calls);
@@ -37,7 +40,7 @@ final class ThreadWarnings {
 
     private record Sighting(Trial trial, long execution, ThreadProblem problem) {}
 
-    /** A problem, which is a warning once its tally has a failing trial. */
+    /** A suspected thread problem. It becomes a warning once a run confirms it. */
     private static final class Suspect {
         final TestTally tally = new TestTally();
         final Map<Origin, Sighting> unconfirmed = new LinkedHashMap<>();
@@ -79,7 +82,7 @@ final class ThreadWarnings {
         }
     }
 
-    /** Confirms or dismisses a sighting. Returns false if it still needs a witness. */
+    /** Confirms or dismisses a suspected problem. Returns false if more schedules are needed to decide. */
     private static boolean decide(Suspect suspect, Sighting seen, Trial witness, TestExecutor executor) {
         TestCheck check = seen.problem.check();
         if (suspect.tally.failing != null || suspect.replays == MAX_REPLAYS) {

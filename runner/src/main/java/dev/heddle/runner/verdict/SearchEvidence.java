@@ -67,7 +67,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 .findFirst();
     }
 
-    /** Faults may keep processes from coming up, but at least one must come up in some execution. */
+    /** Reports a problem if faults kept all processes from starting in every execution. */
     private Optional<String> heldBack() {
         return statistics().remarks().keySet().stream()
                 .filter(remark -> remark.topic() == Topic.HELD_BACK && statistics().texts(Topic.CAME_UP).isEmpty())

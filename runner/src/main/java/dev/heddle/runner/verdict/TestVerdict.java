@@ -168,7 +168,7 @@ public record TestVerdict(
         return new TestVerdict(className, test, outcome, executions, reason, files, others);
     }
 
-    /** Returns this verdict, adjusted for whether warnings fail. If they do, the first one becomes the failure. */
+    /** Returns this verdict or, if warnings are treated as errors, a failure based on its first warning. */
     public TestVerdict failingOnWarnings(boolean fail) {
         return fail && !warnings.isEmpty() ? asFailure(warnings.get(0)).withWarnings(warnings) : this;
     }

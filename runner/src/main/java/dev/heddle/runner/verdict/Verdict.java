@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The pass or fail decision for a run. A pass has to be earned: it is not enough that nothing failed. Every entry point
- * gets its exit code, or the result of its build, from here.
+ * The pass or fail decision for a run. The absence of failures is not enough: the run must also have checked something.
+ * Every entry point gets its exit code, or the result of its build, from here.
  *
  * @param exit an {@link ExitCode}
  * @param reason one sentence that says why the run did not pass and what to do; empty for a pass, and for a failure

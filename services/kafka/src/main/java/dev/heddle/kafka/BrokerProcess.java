@@ -46,7 +46,7 @@ import scala.Option;
 final class BrokerProcess {
     private static final String DIRECTORY = "/var/lib/kafka";
     private static final String CLUSTER_ID = "HeddleKafkaClusterId0A";
-    /** A port that no application assigns to its brokers. */
+    /** The controller's port, chosen so that it does not clash with an application's broker ports. */
     private static final int CONTROLLER_PORT = 793;
     /** The port for the brokers' own clients, if the application's port needs TLS. */
     private static final int INTERNAL_PORT = 794;

@@ -23,7 +23,7 @@ import org.apache.kafka.common.record.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
-/** The committed records of a partition. They are read from the leader's files, so that no broker notices. */
+/** The committed records of a partition. They are read from the leader's files, without involving a broker. */
 final class PartitionLog {
     private final TopicPartition name;
     private BrokerProcess leader;

@@ -11,7 +11,7 @@ import java.util.Queue;
 
 /** The client's end of a real connection to a {@link LockstepProcess}. It buffers all bytes, and never blocks. */
 public final class ClientSocket {
-    /** Output smaller than this cannot fill a socket buffer. */
+    /** The output size below which a write cannot fill a socket buffer. */
     private static final int SMALL_BYTES = 2048;
     private static final int CHUNK_BYTES = 16 * 1024;
     private static final int MAX_REPLY_MEBIBYTES = 128;

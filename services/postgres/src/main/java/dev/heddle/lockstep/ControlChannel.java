@@ -50,7 +50,7 @@ final class ControlChannel {
         try {
             channel.write(buffer(1).putLong(kind.ordinal()).putLong(argument).putLong(0).flip());
         } catch (IOException ended) {
-            // The next report will show that the process has exited.
+            // Ignore the error: the next read detects that the process has exited.
         }
     }
 
@@ -79,7 +79,7 @@ final class ControlChannel {
         return new ProcessReport(ReportKind.values()[(int) input.getLong()], input.getLong(), input.getLong());
     }
 
-    /** Ignores a process that was killed outside of its turn. Its channel would stay readable. */
+    /** Stops polling a process that was killed while suspended, because its channel would stay readable forever. */
     private void muteIfForeign(SelectionKey ready) {
         if (ready != key) {
             ready.interestOps(0);

@@ -24,7 +24,7 @@ public final class LockstepProcess {
     final ControlChannel control;
     /** The TCP options of the client's socket, by option number. The initial values are the Linux defaults. */
     final Map<Integer, Integer> options = new HashMap<>(Map.of(TCP_KEEPIDLE, 7200, TCP_KEEPINTVL, 75, TCP_KEEPCNT, 9));
-    /** Null unless the process serves a client. */
+    /** The client's socket, or null unless the process serves a client. */
     ClientSocket client;
     /** True if the process is new, or has a signal to handle. */
     boolean runnable = true;

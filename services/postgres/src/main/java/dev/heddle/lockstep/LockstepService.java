@@ -88,7 +88,7 @@ public final class LockstepService {
     /** The pending step and the timer of one process. */
     private final class ProcessSteps {
         final LockstepProcess process;
-        /** Null unless the process serves a simulated client. */
+        /** The relay to the client, or null unless the process serves a simulated client. */
         Relay relay;
 
         private boolean submitted;

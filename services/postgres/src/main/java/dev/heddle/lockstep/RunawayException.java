@@ -2,7 +2,7 @@ package dev.heddle.lockstep;
 
 import java.io.IOException;
 
-/** Thrown if a process does not end its turn. Its server can then only be closed. */
+/** Thrown if a server process runs for too long without blocking. The server must then be closed. */
 public final class RunawayException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 public final class ScratchSpace {
     /** The user and group {@code nobody}, under which servers run if Heddle runs as root. */
     private static final int NOBODY = 65_534;
-    /** A Unix socket path is limited to 107 bytes, and LD_PRELOAD cannot quote a space or a colon. */
+    /** Matches usable paths: a Unix socket path has at most 107 bytes, and LD_PRELOAD allows no space or colon. */
     private static final Pattern USABLE_PARENT = Pattern.compile("/[\\w./-]{0,55}");
-    /** The removal is retried, because a server may still be writing. */
+    /** The script that creates and later removes the directory. It retries while a server is still writing. */
     private static final String JANITOR = """
             trap '' INT TERM HUP PIPE
             directory=$(mktemp -d "$1/heddle-servers-XXXXXX") || exit

@@ -156,7 +156,7 @@ final class SqlNotes {
         forgetRows();
     }
 
-    /** Records a remark so that a passing search can list the statements that never succeeded. */
+    /** Records a statement's outcome, so that a passing search can list the statements that never succeeded. */
     private void remark(Remark.Topic topic, SqlStatement statement) {
         host.port().remark(new Remark(topic, "'" + statement.parsed().summary + "', which PostgreSQL always rejected"));
     }

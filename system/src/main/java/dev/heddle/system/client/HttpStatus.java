@@ -28,7 +28,7 @@ final class HttpStatus {
                 .findFirst().map(getter -> read(getter, response)).orElse(0);
     }
 
-    /** In an application's own class, a code may not be an HTTP status. */
+    /** Returns true for an HTTP library's class. A status code in an application class may mean something else. */
     private static boolean isOfHttpLibrary(Class<?> type) {
         return type.getName()
                 .matches("(okhttp3|io\\.vertx|org\\.(apache|eclipse|glassfish|jboss))\\..*Response.*");

@@ -30,7 +30,7 @@ final class SessionHttpClient implements HttpSession {
     private final RunningSession session;
     private final RunningSession.Call<URI, IOException> servers;
     private final Map<String, String> headers = HttpMessage.newHeaders();
-    /** All nodes get the same cookies, because they are behind one address. */
+    /** The cookies, which are sent to all nodes, as if the nodes were behind one load balancer. */
     private final Map<String, String> cookies = new TreeMap<>();
     private int timeoutMillis = 30_000;
 

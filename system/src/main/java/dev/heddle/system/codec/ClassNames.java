@@ -122,7 +122,7 @@ final class ClassNames {
         try {
             return Class.forName(name, false, loader);
         } catch (ClassNotFoundException | LinkageError absent) {
-            return null; // A LinkageError: a case-insensitive file system found a different class.
+            return null; // A LinkageError means that a case-insensitive file system returned a different class.
         }
     }
 

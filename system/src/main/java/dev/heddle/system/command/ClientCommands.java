@@ -173,7 +173,7 @@ public final class ClientCommands {
 
     private String text(Object reply) {
         if (reply instanceof HttpReply http && commands instanceof DrawnCommands) {
-            // Headers would make each line long, and differ between equal replies.
+            // Omit the headers, which are long and differ between otherwise equal replies.
             return "HttpReply[status=" + http.status() + ", body=" + CommandText.quote(http.body()) + "]";
         }
         return commands == null

@@ -21,7 +21,7 @@ final class CommandClasses {
     private static final int MAX_CHARACTERS = 200_000;
 
     private final Set<Class<?>> ofCommands = ConcurrentHashMap.newKeySet();
-    /** Probes and queries are not in schedules: a replay recreates them before parsing them. */
+    /** The classes allowed in probes and queries, which a replay regenerates because schedules omit them. */
     private final Set<Class<?>> ofQueries = ConcurrentHashMap.newKeySet();
 
     /** Allows a class in commands, with its permitted subclasses. */
@@ -43,7 +43,7 @@ final class CommandClasses {
             try {
                 characters += learning.write(command.apply(new EdgeSource(new SeededSource(new Rng(i), i)))).length();
             } catch (RuntimeException | AssertionError unusable) {
-                // A search may never draw these values. If it does, it reports the error.
+                // Ignore the error: a search may never generate these values, and reports the error itself if it does.
             }
         }
     }

@@ -4,7 +4,7 @@ import dev.heddle.api.RandomSource;
 import dev.heddle.harness.random.Rng;
 
 /**
- * The random draws for one command.
+ * The random source for generating one command.
  *
  * @param count the number of commands already sent in this execution
  */

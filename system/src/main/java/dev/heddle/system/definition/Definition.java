@@ -61,7 +61,7 @@ public final class Definition {
     public final List<Invariant> optional = new ArrayList<>();
     /** The indexes of the servers, and of the programs without an actor library. */
     public final BitSet outsideCluster = new BitSet();
-    /** The translations for the programs with an actor library. */
+    /** The converters that copy values to and from each program that has an actor library. */
     public final List<Translation> translations = new ArrayList<>();
     public final ScenarioSpec spec;
     /** The wall-clock time at the start of an execution. */
@@ -125,7 +125,7 @@ public final class Definition {
         return !outsideCluster.get(node);
     }
 
-    /** Returns the translation for objects from a program's class loader, or null for any other loader. */
+    /** Returns the converter for objects from a program's class loader, or null for any other loader. */
     public Translation translation(ClassLoader loader) {
         for (Translation translation : translations) {
             if (translation.programLoader() == loader) {

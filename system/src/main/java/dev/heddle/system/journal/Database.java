@@ -113,7 +113,7 @@ public final class Database {
         public long highestSequenceNr;
         /** The revision of {@link #state}, or 0 if there was none. */
         public long revision;
-        /** Null if there is none. */
+        /** The durable state, or null if there is none. */
         public StoredObject state;
     }
 }

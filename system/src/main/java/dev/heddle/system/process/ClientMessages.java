@@ -13,7 +13,7 @@ import dev.heddle.system.definition.Definition;
 public final class ClientMessages {
     private final Definition scenario;
     private final Node node;
-    /** Null if the process uses the scenario's classpath. */
+    /** The converter to the process's classes, or null if the process uses the scenario's classpath. */
     private final Translation translation;
 
     public ClientMessages(Definition scenario, SimulatedProcess process) {

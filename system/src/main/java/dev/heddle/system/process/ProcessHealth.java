@@ -79,7 +79,7 @@ final class ProcessHealth {
         }
     }
 
-    /** Records that the main method returned. If a shutdown made it return, then that is what it waits for. */
+    /** Records that the main method returned. If it returns during shutdown, it is not considered stuck. */
     void mainReturned() {
         if (host.wasAskedToEnd()) {
             world.port().remark(new Remark(Remark.Topic.SEEN, host.process().node().name(), BLOCKS_FOREVER));
@@ -97,7 +97,7 @@ final class ProcessHealth {
         return (endedByItself() ? endedNanos : world.nowNanos()) - launchedNanos;
     }
 
-    /** Returns true if waiting longer cannot change the evidence. */
+    /** Returns true if waiting longer cannot change whether the process counts as started. */
     boolean isComplete() {
         return endedByItself() || hasServed() || host.process().node().up() && world.time().next() == null;
     }

@@ -162,7 +162,7 @@ public final class ProcessHost implements NodeProcess {
         });
     }
 
-    /** Runs an environment action after a simulated delay, unless the node has crashed by then. */
+    /** Runs an action after a simulated delay, unless the node has crashed by then. */
     public void later(String name, long nanos, Runnable action) {
         world.port().arm(new EnvironmentTimer(process.node(), name, world.nowNanos() + nanos, action));
     }

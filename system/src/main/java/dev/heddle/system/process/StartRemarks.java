@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The remarks that record which application nodes came up in an execution, in each of their versions. */
+/** A record of which application nodes started successfully in an execution, for each version. */
 final class StartRemarks {
     /** The processes so far, by node name and version. */
     private final Map<String, List<Life>> lives = new TreeMap<>();
@@ -53,7 +53,7 @@ final class StartRemarks {
                 + " a property that does)")));
     }
 
-    /** Returns empty if no process has come up, and none has a problem or was held back. */
+    /** Returns the node's startup result, or empty if none of its processes has started, failed or been delayed. */
     private static Optional<Remark> remark(String name, List<Life> lives) {
         List<Life> failed = lives.stream().filter(life -> life.problem.isPresent()).toList();
         long longestNanos = failed.stream().mapToLong(Life::nanos).max().orElse(-1);

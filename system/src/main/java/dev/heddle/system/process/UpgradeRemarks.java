@@ -6,7 +6,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.World;
 import dev.heddle.system.definition.Definition;
 
-/** The remarks that let a search result list the upgrade stages that no execution reached. */
+/** The warnings about upgrade stages that no execution reached. */
 record UpgradeRemarks(World world, Definition scenario) {
     private static final String NOT_BEGUN = "no node was upgraded, so the new version never ran";
     private static final String NOT_COMPLETED =

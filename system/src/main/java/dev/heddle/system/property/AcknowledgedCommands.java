@@ -50,7 +50,7 @@ record AcknowledgedCommands(Definition scenario,
         String acknowledgement;
         Query query;
         Predicate<Object> confirms;
-        /** The operations that sent the query after the acknowledgement. */
+        /** The operation numbers of the read-back queries sent after the acknowledgement. */
         final BitSet attempts = new BitSet();
         String lastReply;
     }

@@ -56,7 +56,7 @@ record Availability(Definition scenario, Duration limit,
         private final Map<Integer, String> repetitions = new HashMap<>();
         /** The time at which each singleton was last seen running. */
         private final Map<String, Long> singletons = new TreeMap<>();
-        /** The last reply that did not count, by the text of the retried command. */
+        /** The last unacceptable reply to each retried command, keyed by the command's text. */
         private final Map<String, String> errors = new HashMap<>();
 
         private final RecoveryPhaseMonitor reader =
@@ -160,7 +160,7 @@ record Availability(Definition scenario, Duration limit,
             List<Query> queries = unconfirmed(cluster).stream().map(command -> new Query(command.client(),
                     scenario.receiversLike(command), command.text())).toList();
             repeating = true;
-            // A retry could restore a lost write, so all acknowledged commands are read back first.
+            // A retry could mask a lost write, so all acknowledged commands are read back first.
             List<Query> reads = reader == null ? List.of() : reader.queries(cluster);
             return reads.isEmpty() ? queries : reads;
         }

@@ -49,7 +49,7 @@ public final class ReadStates implements States {
     private final List<String> nodes;
     private final Definition scenario;
     private final Map<ReadValue, Object> read = new LinkedHashMap<>();
-    /** The nodes and servers that the property has asked for by name. A violation blames them. */
+    /** The nodes and servers that the property has asked for by name. They are listed in its violation. */
     private final Set<String> named = new LinkedHashSet<>();
     /** The property's monitor state, or null if it has none. */
     private Object memory;
@@ -195,7 +195,7 @@ public final class ReadStates implements States {
         };
     }
 
-    /** Returns the translation for an object from a program with its own classpath, or null for other objects. */
+    /** Returns the converter for an object from a program with its own classpath, or null for other objects. */
     private Translation translation(Object object) {
         return object == null ? null : scenario.translation(object.getClass().getClassLoader());
     }

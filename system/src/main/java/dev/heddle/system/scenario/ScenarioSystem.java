@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 /** A system under test with the commands that a scenario's clients send to it. */
 public abstract class ScenarioSystem implements TargetSystem {
     protected final Definition definition;
-    /** Null if the scenario has no commands. */
+    /** The scenario's commands, or null if it has none. */
     protected final Commands commands;
     protected final World world;
     protected final SimulatedJvm jvm;

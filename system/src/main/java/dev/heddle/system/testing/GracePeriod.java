@@ -13,7 +13,7 @@ final class GracePeriod {
     private static final int STEPS = 2_000;
     private static final int EXTENSION = 30;
 
-    /** The steps that are charged for a timer, and for the pause after thousands of iterations of a busy loop. */
+    /** The cost, in steps, of a timer firing and of a busy loop's pause, which stands for thousands of iterations. */
     private static final int STEPS_PER_TIMER = 10;
     private static final int STEPS_PER_SPIN = 200;
 
@@ -31,7 +31,7 @@ final class GracePeriod {
         stepsLeft = STEPS * (extended ? EXTENSION : 1);
     }
 
-    /** Charges the last step, and returns true if another one may follow. */
+    /** Deducts the last step from the budget, and returns true if the budget allows another step. */
     boolean advance() {
         if (world.history().current() instanceof Timer timer) {
             stepsLeft -= timer.isInternal() ? STEPS_PER_SPIN : STEPS_PER_TIMER;
@@ -41,7 +41,7 @@ final class GracePeriod {
         return stepsLeft > 0 && world.time().nextNanos() <= endNanos;
     }
 
-    /** Returns true if polling has used up an extended period long before a timer that might release a thread. */
+    /** Returns true if polling exhausted the extended budget long before a timer could unblock a thread. */
     boolean isInconclusive() {
         long soonNanos = world.nowNanos() + (world.nowNanos() - startNanos);
         return extended && stepsLeft <= 0 && world.armed().stream()

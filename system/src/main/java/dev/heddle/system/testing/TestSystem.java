@@ -60,12 +60,12 @@ final class TestSystem implements TargetSystem {
     private TestProgress progress;
     private Thread main;
     private boolean over;
-    /** Null if only the result of one test matters. */
+    /** The tracker for threads started by the tests, or null if only one test's result is needed. */
     private ThreadWatch watch;
-    /** Null until the tests have ended. */
+    /** The grace period for the remaining threads, or null until the tests have ended. */
     private GracePeriod grace;
 
-    /** The number of results before the running test. */
+    /** The number of results reported before the running test started. */
     private int finished;
 
     /** The step and the time at which the running test started. */
@@ -148,7 +148,7 @@ final class TestSystem implements TargetSystem {
         }
     }
 
-    /** Lets the remaining threads run on. Returns true once they have been checked. */
+    /** Lets the remaining threads continue. Returns true once they have been checked. */
     private boolean haveThreadsSettled() {
         if (progress.threads().isEmpty() && !(process.threads().isAnyAlive() && grace.advance())) {
             progress.threadsChecked(watch.report(!grace.isInconclusive()));

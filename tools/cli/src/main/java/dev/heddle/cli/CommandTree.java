@@ -64,7 +64,7 @@ final class CommandTree implements Runnable {
     /** Runs a command line, and returns its exit code. */
     static int execute(Environment environment, Output output, String... arguments) {
         CommandLine root = new CommandLine(new CommandTree(environment, output));
-        // Reading the annotations of all commands takes a tenth of a replay's run time.
+        // Load only the requested command, because reading all annotations takes a tenth of a replay's run time.
         if (arguments.length > 0 && COMMANDS.containsKey(arguments[0]) && !arguments[0].equals(COMPLETION)) {
             root.addSubcommand(arguments[0], COMMANDS.get(arguments[0]).get());
         } else {

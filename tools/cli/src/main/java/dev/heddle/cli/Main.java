@@ -40,7 +40,7 @@ public final class Main {
     }
 
     private static Environment withStatus(Environment environment, boolean json) {
-        // The script knows whether standard error is a terminal too; a JVM cannot tell.
+        // The launcher script knows whether standard error is a terminal too; a JVM cannot tell.
         if (Environment.hasTerminal() && !Boolean.getBoolean("heddle.noStatus")) {
             return environment.showingStatus();
         } else if (Launch.isInBuild()) {

@@ -111,7 +111,7 @@ final class Output {
         return again;
     }
 
-    /** Prints a remark that is not part of the result to standard error. */
+    /** Prints an informational message to standard error. */
     void note(String line) {
         err.println(line);
     }

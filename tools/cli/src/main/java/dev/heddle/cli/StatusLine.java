@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * printed. Thread-safe.
  */
 final class StatusLine extends StatusDisplay {
-    /** A line that wraps could not be erased. */
+    /** The maximum line width. A longer line might wrap, and could then not be erased. */
     private static final int WIDTH = 79;
 
     private final PrintStream terminal;

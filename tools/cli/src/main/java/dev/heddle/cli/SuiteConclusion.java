@@ -34,7 +34,7 @@ final class SuiteConclusion {
                 : suite.verdicts().isEmpty() && isPart ? "there are no tests in this shard" : suite.summary();
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
         String reason = interrupted ? "" : verdict.reason();
-        // A build shows the message from the JSON.
+        // In a build, the plugin prints the message from the JSON instead.
         if (!reason.isEmpty() && !Launch.isInBuild()) {
             output.remark(reason);
         }

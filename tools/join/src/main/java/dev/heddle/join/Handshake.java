@@ -50,7 +50,7 @@ final class Handshake implements MemberSocketInterceptor {
     private final Set<InetAddress> refused = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param notes receives a remark for each machine that lacks the secret
+     * @param notes receives a warning for each machine that lacks the secret
      * @throws UsageException if the secret is missing or too short
      */
     Handshake(String secret, Consumer<String> notes) {

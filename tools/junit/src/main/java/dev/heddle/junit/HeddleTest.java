@@ -43,16 +43,16 @@ public @interface HeddleTest {
     /** The number of nodes; 0 uses the scenario's fixed number if it has one, and 4 otherwise. */
     int nodes() default 0;
 
-    /** The network. */
+    /** The network model. */
     NetworkModel network() default NetworkModel.FIFO;
 
-    /** The timing; empty for the scenario's preference. */
+    /** The timing model; empty to use the scenario's default. */
     TimingModel[] timing() default {};
 
     /** The latencies in simulated time; empty for the default. */
     LatencyProfile[] latency() default {};
 
-    /** The faults; empty for those that the scenario tolerates. */
+    /** The faults to inject; empty for those that the scenario tolerates. */
     Fault[] faults() default {};
 
     /** True to search without the faults that the scenario tolerates. */

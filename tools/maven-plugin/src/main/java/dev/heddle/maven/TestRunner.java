@@ -88,7 +88,7 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
         return project.getArtifacts().stream().map(Artifact::getArtifactId).collect(Collectors.toSet());
     }
 
-    /** Old Surefire versions take the JUnit 5 provider as a plugin dependency. */
+    /** Returns true for an old Surefire version that has no JUnit 5 provider as a plugin dependency. */
     private static boolean lacksPlatform(Plugin plugin) {
         return plugin.getGroupId().equals("org.apache.maven.plugins")
                 && new ComparableVersion(plugin.getVersion()).compareTo(KNOWS_JUNIT_5) < 0

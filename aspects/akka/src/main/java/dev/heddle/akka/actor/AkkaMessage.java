@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 
 /** A message to an actor, in the network or in a mailbox. */
 public class AkkaMessage extends Message {
-    /** Null for a message within a node, which Akka has already enqueued. */
+    /** The receiver, or null for a message within a node, which Akka has already enqueued. */
     private final Receiver receiver;
     private final Envelope envelope;
     private final Texts texts;

@@ -26,7 +26,7 @@ public final class DispatcherThreads {
     private final boolean fullNames;
     private Threads[] byNode = {};
     private ExecutorServiceDelegate configured;
-    /** Null if the real executor is used. */
+    /** The configuration of the simulated pool, or null if the real executor is used. */
     private Pool.Kind kind;
 
     private record Threads(SimulatedProcess process, Executor executor) {}

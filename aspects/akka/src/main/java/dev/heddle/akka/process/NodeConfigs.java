@@ -35,7 +35,7 @@ final class NodeConfigs {
         final RemotingSettings remoting;
         private SystemAddress address;
         private Config complete;
-        /** Null until an actor system has started with {@link #complete}. */
+        /** The cached results of Akka's configuration checks, or null until an actor system has started. */
         private ConfigResults results;
 
         private Configuration(Config given, Config overrides, ClassLoader loader) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The Akka remoting settings, for Artery or the classic transport. */
 final class RemotingSettings {
-    /** Artery reconnects three times, doubling the backoff each time. */
+    /** The total backoff in units of the first one: Artery reconnects three times, doubling it each time. */
     private static final int BACKOFFS = 1 + 2 + 4;
 
     private final Config library;

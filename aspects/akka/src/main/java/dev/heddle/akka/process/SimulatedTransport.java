@@ -107,11 +107,11 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
 
     /** The delivery modes for a message. */
     enum Route {
-        /** In order with the other messages. A broken connection loses the message. */
+        /** Delivered in order with other messages, but lost if the connection breaks. */
         ORDINARY,
-        /** In order with the other messages. The message arrives unless its receiver crashes. */
+        /** Delivered in order with other messages, and lost only if the receiver crashes. */
         RELIABLE,
-        /** Reliably, and over a separate connection, so that it can overtake ordinary messages. */
+        /** Delivered reliably over a separate connection, so it can overtake ordinary messages. */
         CONTROL
     }
 

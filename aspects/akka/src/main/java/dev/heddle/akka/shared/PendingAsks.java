@@ -11,9 +11,9 @@ import java.util.Map;
 
 /** The unanswered asks of all nodes. A reply from another node has to cross the network. */
 final class PendingAsks {
-    /** Separates the node's name from the number in the path of an ask. */
+    /** The separator between the node name and the sequence number in the path of an ask. */
     static final String MARK = "-ask$";
-    /** Follows the node's name in the name of an ask's temporary actor. */
+    /** The suffix appended to a node's name to form the name of an ask's temporary actor. */
     static final String ASKER = "/ask";
 
     /** The asks, keyed by their last path element. */

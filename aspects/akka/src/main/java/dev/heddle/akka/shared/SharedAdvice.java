@@ -81,7 +81,7 @@ public final class SharedAdvice {
     /** Called when an ask begins. */
     public static void asked(PromiseActorRef ask) {
         if (ActorHost.current() != null) {
-            // Akka numbers the path on first use. Use it now, or recording an execution could change the numbers.
+            // Force the lazily numbered path now, so that recording an execution cannot change the numbering.
             ask.path();
         }
         if (node() != null) {

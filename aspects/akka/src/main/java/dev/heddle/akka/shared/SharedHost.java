@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
     private static final String USER = "/user/";
     private static final String TEMP = "/temp/";
-    /** Akka Typed starts this actor on first use. It keeps no state between executions. */
+    /** The event stream actor, which Akka Typed starts on first use. It keeps no state between executions. */
     private static final String EVENT_STREAM = "/system/eventstream";
 
     final PendingAsks asks = new PendingAsks();

@@ -25,10 +25,10 @@ import java.util.stream.StreamSupport;
  * @param addresses the addresses of all nodes in node order; empty if the program has one node
  */
 public record Host(ActorSystem system, int number, List<Address> addresses) {
-    /** Pekko's test kit has a different version from its other modules; see pom.xml. */
+    /** The common settings. They allow for the different version of Pekko's test kit; see pom.xml. */
     private static final String ALL = "akka { fail-mixed-versions = off }";
 
-    /** Shorter intervals than the defaults, so that a run takes about a second. */
+    /** The cluster settings, with shorter intervals than the defaults so that a run takes about a second. */
     private static final String CLUSTER = """
             akka {
               actor { provider = cluster, allow-java-serialization = on, warn-about-java-serializer-usage = off }

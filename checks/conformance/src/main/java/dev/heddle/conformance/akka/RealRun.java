@@ -33,7 +33,7 @@ public final class RealRun {
             }
             """).withFallback(ConfigFactory.load());
 
-    /** Gives each run its own cluster, even if it reuses a port from an earlier run. */
+    /** A counter that gives each run its own cluster, even if it reuses a port from an earlier run. */
     private static final AtomicInteger RUNS = new AtomicInteger();
 
     private RealRun() {}

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 final class CommitScenario {
     private static final String COORDINATOR = "coordinator";
-    /** Ten times the interval at which a participant asks for the decision. */
+    /** The time allowed for recovery: ten times the interval at which a participant asks for the decision. */
     private static final Duration RECOVERY = Duration.ofSeconds(10);
 
     Scenario commit(Setup setup) {

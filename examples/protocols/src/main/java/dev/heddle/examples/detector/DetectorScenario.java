@@ -10,7 +10,7 @@ import java.time.Duration;
 
 /** Nodes that monitor each other with heartbeats and must eventually stop suspecting live nodes. */
 final class DetectorScenario {
-    /** Five heartbeat intervals. */
+    /** The time allowed for recovery: five heartbeat intervals. */
     private static final Duration RECOVERY = Duration.ofSeconds(5);
 
     Scenario detectors(Setup setup) {

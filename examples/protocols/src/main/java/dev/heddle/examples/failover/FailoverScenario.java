@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /** Two controllers, the first of which is the master, and switches whose links fail one after the other. */
 final class FailoverScenario {
-    /** Ten polling intervals of {@link StabilizingController}. */
+    /** The time allowed for recovery: ten polling intervals of {@link StabilizingController}. */
     private static final Duration RECOVERY = Duration.ofSeconds(10);
 
     /** The visible state of a controller. */

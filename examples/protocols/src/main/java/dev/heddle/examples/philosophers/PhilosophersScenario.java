@@ -10,7 +10,7 @@ import java.time.Duration;
 
 /** Dining philosophers. Every philosopher that is asked to dine must eventually dine. */
 final class PhilosophersScenario {
-    /** Long enough for all meals of an execution, which take 10 ms each. */
+    /** The time allowed for all meals of an execution, which take 10 ms each. */
     private static final Duration MEALS = Duration.ofMinutes(1);
 
     /** Philosopher i has fork i on the left and fork i + 1 on the right; the last one's right fork is the first. */

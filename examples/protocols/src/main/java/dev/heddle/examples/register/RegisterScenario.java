@@ -17,7 +17,7 @@ import java.util.List;
 
 /** A replicated register that must be linearizable. */
 final class RegisterScenario {
-    /** Ample time to recover, since nodes retransmit ten times a second. */
+    /** The time allowed for recovery, which is generous because nodes retransmit ten times a second. */
     private static final Duration RECOVERY = Duration.ofSeconds(10);
 
     Scenario register(Setup setup) {

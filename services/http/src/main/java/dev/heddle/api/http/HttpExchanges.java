@@ -19,7 +19,7 @@ import javax.net.ssl.SSLException;
 final class HttpExchanges {
     private final HttpParser parser = new HttpParser(false);
     private final Connection connection;
-    /** Null for a connection without TLS. */
+    /** The TLS stream, or null for a plaintext connection. */
     private final TlsServerStream tls;
     private final UnaryOperator<HttpMessage> handler;
     private boolean busy;

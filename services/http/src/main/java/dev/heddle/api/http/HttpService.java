@@ -35,7 +35,7 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
     private static final int HTTPS_PORT = 443;
 
     private final URI url;
-    /** Null if the service refuses all connections. */
+    /** The factory for request handlers, or null if the service refuses all connections. */
     private final Supplier<S> handler;
     /** This execution's handler, which survives crashes of the service's node. */
     private S state;

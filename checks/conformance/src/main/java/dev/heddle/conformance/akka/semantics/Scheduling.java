@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /** Akka's scheduler, whose tick is 10 ms, and actor timers. */
 final class Scheduling {
     private static final Duration TICK = Duration.ofMillis(10);
-    /** Long enough for a one-tick timer to fire, unless the machine is very busy. */
+    /** A delay long enough for a one-tick timer to fire, unless the machine is very busy. */
     private static final int SOME_TICKS_MILLIS = 50;
 
     private Scheduling() {}

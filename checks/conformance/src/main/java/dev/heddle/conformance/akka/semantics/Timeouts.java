@@ -27,7 +27,7 @@ import scala.concurrent.duration.FiniteDuration;
 
 /** Every kind of timed wait. The wait never ends early, and it ends late only if the machine is busy. */
 final class Timeouts {
-    /** Just above a round number, so that a wait that rounds up or polls ends late. */
+    /** The timeout. It is just above a round number, so that a wait that rounds up or polls ends late. */
     private static final long MILLIS = 31;
     private static final long TOLERANCE_MILLIS = 3;
     private static final int ATTEMPTS = 50;
