@@ -83,7 +83,7 @@ check_gradle_guide() {
     local once='gradle :empty:heddleTest :vintage:heddleTest -Dheddle.executions=1'
     expect 0 "$once" '1 test, in the default schedule: 1 passed'
     expect 0 "$once" '1 test, in the default schedule: 1 passed' 'Reusing configuration cache'
-    expect 1 'gradle :empty:heddleTest' 'no test ran in Heddle'
+    expect 1 'gradle :empty:heddleTest' 'Heddle did not run any tests'
     expect 1 "HEDDLE_SEED=x $once" 'HEDDLE_SEED must be a number'
     expect 1 "$once -Pjunit=4.11" 'Unsupported version of junit'
     expect 1 'gradle :vintage:heddleTest -Dheddle.executons=1' 'did you mean -Dheddle.executions'
@@ -103,7 +103,7 @@ check_sbt_guide() {
     expect 1 "$(printed_replay GreetingSuite)" 'fails in its saved schedule'
     expect 0 "sbt 'heddleTest GreetingSuite -- \"has the settings\"'" '1 test, .*: 1 passed'
     expect 1 "sbt 'heddleTest GreetingSuite -- unknown'" 'no test was checked'
-    expect 1 "sbt 'heddleTest UnknownSuite'" 'no test ran in Heddle'
+    expect 1 "sbt 'heddleTest UnknownSuite'" 'Heddle did not run any tests'
 
     snippet scala.md scala 2 >> build.sbt
     snippet scala.md scala 3 > src/test/scala/ShopSuite.scala

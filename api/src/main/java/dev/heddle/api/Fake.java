@@ -27,7 +27,7 @@ public final class Fake<T> implements Service.Embedded<T> {
     Fake(Class<T> type, Supplier<? extends T> factory) {
         if (!type.isInterface()) {
             throw new IllegalArgumentException("a fake requires an interface, but " + type.getName()
-                    + " is a class; put an interface between the actors and the service");
+                    + " is a class; access the service through an interface");
         }
         this.type = type;
         this.factory = Objects.requireNonNull(factory, "factory");

@@ -106,7 +106,7 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
      */
     static Property noLeaks(Duration within, int allowed) {
         if (allowed < 0) {
-            throw new IllegalArgumentException("noLeaks: the allowed number must not be negative, was " + allowed);
+            throw new IllegalArgumentException("noLeaks: the limit must not be negative, was " + allowed);
         }
         return new Within(within, new PropertySpec.LeakLimit(allowed));
     }

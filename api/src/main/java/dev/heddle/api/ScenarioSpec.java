@@ -115,7 +115,7 @@ public final class ScenarioSpec {
             if (node == null) {
                 throw new IllegalArgumentException("a node in the scenario is null; create it before Scenario.of(…)");
             } else if (!seen.add(node.name())) {
-                throw new IllegalArgumentException("two nodes are named '" + node.name() + "'; give each its own name");
+                throw new IllegalArgumentException("two nodes are named '" + node.name() + "'; names must be unique");
             }
         }
         specs = List.copyOf(nodes.stream().sorted(Comparator.comparing(ScenarioSpec::isServer)).toList());
@@ -130,7 +130,7 @@ public final class ScenarioSpec {
         InetSocketAddress address = settingsOf(server).service;
         if (address != null && specs.stream().anyMatch(other -> address.equals(settingsOf(other).service))) {
             throw new IllegalArgumentException("two services have the address " + address.getHostString() + ":"
-                    + address.getPort() + "; let one service handle all its paths or databases");
+                    + address.getPort() + "; use a single service for all paths or databases at that address");
         }
         setNodes(Stream.concat(specs.stream(), Stream.of(server.distinctFrom(names))).toList());
     }

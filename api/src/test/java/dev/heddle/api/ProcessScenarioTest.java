@@ -24,7 +24,7 @@ class ProcessScenarioTest {
 
     @Test
     void aClientNeedsANameOfItsOwn() {
-        assertRefused("two nodes are named 'n1'; give each its own name", () -> scenario.client("n1", session -> {}));
+        assertRefused("two nodes are named 'n1'; names must be unique", () -> scenario.client("n1", session -> {}));
         assertRefused("the name 'c1' is reserved; choose another client name",
                 () -> scenario.client("c1", session -> {}));
     }

@@ -62,7 +62,8 @@ final class DeadlockDetector {
     Optional<String> describe(SimulatedThread thread) {
         SimulatedThread owner = awaitedBy(thread);
         if (owner != null && owner.hasEnded()) {
-            return Optional.of(thread.name() + " waits for a lock that " + owner.name() + " held when it ended");
+            return Optional.of(
+                    thread.name() + " waits for a lock that " + owner.name() + " still held when it terminated");
         }
         return cycle(thread).stream().map(one -> one.name() + " waits for " + awaitedBy(one).name() + location(one))
                 .reduce((waits, wait) -> waits + ", and " + wait);

@@ -80,7 +80,7 @@ public final class PoolCalls {
 
     private static ScheduledThreadPoolExecutor delayer() {
         if (!ThreadCalls.runsNode()) {
-            throw Carrier.refusal("delayed a task", "schedule it from code that runs on a node");
+            throw Carrier.refusal("scheduled a delayed task", "schedule it from code that runs on a node");
         }
         return SimulatedProcess.current().singleton("delayer", () -> {
             ScheduledThreadPoolExecutor delayer =

@@ -179,7 +179,8 @@ public final class SimulatedThread {
             port.uncontrolled(new UncontrolledBehavior(
                     Clause.of("%s ran out of memory (%s)", Clause.subject(culprit == null ? name : culprit.name()),
                             thrown.getMessage()),
-                    "use less memory in the handler, or increase the heap size, as in HEDDLE_JAVA_OPTIONS=-Xmx4g",
+                    "use less memory in the handler, or increase the heap size, for example with"
+                            + " HEDDLE_JAVA_OPTIONS=-Xmx4g",
                     thrown, true));
         } else if (!(thrown instanceof ProcessEnded) && culprit != null && process.isAlive()) {
             port.failed(new Failure(culprit.node().index(), culprit.name(), thrown));

@@ -29,7 +29,8 @@ public final class ThreadCalls {
             carrier.dependsOnProcess();
             RealThread.neverStarts(thread);
         } else if (carrier.running.process.node() == null) {
-            throw Carrier.refusal("started a thread shared by all nodes", "start it in an actor, or use a cluster");
+            throw Carrier.refusal(
+                    "started a thread that does not belong to any node", "start it in an actor, or use a cluster");
         } else if (!carrier.running.process.isAlive()) {
             throw new ProcessEnded();
         } else {

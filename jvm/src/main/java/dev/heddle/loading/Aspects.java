@@ -29,7 +29,7 @@ record Aspects(List<String> names, List<Path> locations, JoinPoints joinPoints) 
             String resource = "META-INF/heddle/" + id + ".xml";
             byte[] list = Resources.bytes(parent, resource);
             if (list == null) {
-                throw new LoadingException("Heddle is incomplete: " + resource + " is missing; add the dependency"
+                throw new LoadingException("cannot find Heddle's resource " + resource + "; add the dependency"
                         + " dev.heddle:heddle-" + id);
             }
             ASPECT.matcher(new String(list, StandardCharsets.UTF_8)).results().forEach(one -> names.add(one.group(1)));

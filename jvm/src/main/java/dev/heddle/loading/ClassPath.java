@@ -67,7 +67,7 @@ final class ClassPath implements AutoCloseable {
 
     static void requireUsable(Path path, String source) {
         if (!Files.exists(path)) {
-            throw new LoadingException(source + ": there is no '" + path + "' (in " + Path.of("").toAbsolutePath()
+            throw new LoadingException(source + ": cannot find '" + path + "' (in " + Path.of("").toAbsolutePath()
                     + "); correct the path, or build the project first");
         }
         if (!Files.isDirectory(path) && !ClassPathEntry.looksLikeZip(path)) {

@@ -30,7 +30,7 @@ sealed interface ClassPathEntry extends AutoCloseable {
         try {
             return new Jar(path, new JarFile(path.toFile(), false, ZipFile.OPEN_READ, Runtime.version()));
         } catch (IOException e) {
-            throw new LoadingException("classpath: the jar '" + path + "' cannot be read (" + e.getMessage()
+            throw new LoadingException("classpath: cannot read the jar '" + path + "' (" + e.getMessage()
                     + "); build or download it again", e);
         }
     }

@@ -49,7 +49,7 @@ enum Library {
                     .filter(library -> classPath.find(library.api("Actors").replace('.', '/') + ".class") != null)
                     .toList();
             if (found.size() != 1) {
-                throw new LoadingException("the classpath has both Akka (" + AKKA.entry(classPath).path()
+                throw new LoadingException("the classpath contains both Akka (" + AKKA.entry(classPath).path()
                         + ") and Pekko (" + PEKKO.entry(classPath).path()
                         + "); remove the one that the actors under test do not use");
             }

@@ -53,7 +53,7 @@ public final class MavenArtifacts {
         try {
             return download(artifacts, System.getProperties(), kept);
         } catch (IOException e) {
-            throw new LoadingException("cannot get " + names + " from Maven: " + e.getMessage()
+            throw new LoadingException("cannot resolve " + names + " with Maven: " + e.getMessage()
                     + "; check the coordinates and your settings.xml, or specify the jars instead", e);
         }
     }

@@ -26,7 +26,7 @@ final class NearestNames {
                 .filter(name -> isScenario(name.replace('.', '/'), classPath))
                 .collect(Collectors.toMap(NearestNames::simpleName, name -> name, (first, other) -> first,
                         TreeMap::new));
-        return "there is no class '" + wanted + "' on the classpath" + Similarity.nearest(simple, scenarios.keySet())
+        return "cannot find class '" + wanted + "' on the classpath" + Similarity.nearest(simple, scenarios.keySet())
                 .map(near -> "; did you mean " + scenarios.get(near) + "?")
                 .orElse("; add the jar or directory that contains it");
     }

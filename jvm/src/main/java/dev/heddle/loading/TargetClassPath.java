@@ -137,7 +137,7 @@ public final class TargetClassPath implements AutoCloseable {
      * Sets the listener for the one-time notice that a new classpath is about to be woven, which takes several seconds.
      */
     public static void beforeWeaving(Consumer<String> notes) {
-        TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new classpath; later runs start faster"));
+        TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new classpath; later runs will start faster"));
     }
 
     private static List<Path> jarsIn(Path directory) {

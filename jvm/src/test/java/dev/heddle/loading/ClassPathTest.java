@@ -25,7 +25,7 @@ class ClassPathTest {
 
     @Test
     void namesAMissingEntry() {
-        assertRefused("there is no", () -> open(List.of(directory.resolve("nowhere.jar"))));
+        assertRefused("cannot find", () -> open(List.of(directory.resolve("nowhere.jar"))));
     }
 
     @Test
@@ -60,7 +60,7 @@ class ClassPathTest {
     void takesTheLibraryThatTheApiLinksToIfThereAreTwo() throws IOException {
         writeClass(Library.AKKA.mainClass(), new byte[0]);
         writeClass(Library.PEKKO.mainClass(), new byte[0]);
-        assertRefused("has both Akka (" + directory, () -> open(List.of(directory)));
+        assertRefused("contains both Akka (" + directory, () -> open(List.of(directory)));
 
         writeClass("dev/heddle/api/pekko/Actors.class", subclassOf("org/apache/pekko/actor/ActorRef"));
         try (ClassPath classPath = ClassPath.open(List.of(directory))) {

@@ -41,7 +41,7 @@ import org.objectweb.asm.Opcodes;
 @ExtendWith(Rewritten.class)
 class RefusalTest {
     private static final String SOCKET =
-            "opened a socket that is asynchronous, or neither TCP nor UDP, which Heddle does not simulate";
+            "opened an unsupported socket (asynchronous, or neither TCP nor UDP), which Heddle does not simulate";
 
     private static void assertRefused(String what, Program program) {
         String transcript = transcript(() -> {
@@ -154,7 +154,7 @@ class RefusalTest {
 
     @Test
     void servicesOfTheRealMachine() {
-        String what = "used a JDK service that needs the real machine";
+        String what = "used a JDK service that cannot be simulated";
         assertDenied(what, UnsupportedOperationException.class, () -> VirtualMachine.list());
         assertDenied(what, UnsupportedOperationException.class, () -> SctpChannel.open());
         assertDenied("used RMI", RemoteException.class, () -> LocateRegistry.createRegistry(0));

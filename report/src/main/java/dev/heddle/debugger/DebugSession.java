@@ -89,7 +89,7 @@ public final class DebugSession {
     /** Throws a {@link DebuggerException} if the node is unknown. */
     public void checkNode(String name) {
         if (!nodes().contains(name)) {
-            throw new DebuggerException("there is no node '" + name + "'" + StopParser.hint(name, nodes()));
+            throw new DebuggerException("unknown node '" + name + "'" + StopParser.hint(name, nodes()));
         }
     }
 
@@ -100,7 +100,7 @@ public final class DebugSession {
     /** Moves to the position after a step. */
     public void goTo(int step) {
         if (step < 0 || step > timeline.size()) {
-            throw new DebuggerException("there is no step " + step + "; the last one is " + timeline.size());
+            throw new DebuggerException("step " + step + " is out of range; the last step is " + timeline.size());
         }
         position = step;
     }
@@ -215,8 +215,8 @@ public final class DebugSession {
         } else if (event instanceof At at) {
             return at;
         } else if (event instanceof Handover || event instanceof Boot || event instanceof Arrive) {
-            throw new DebuggerException("in simulated time, messages, timers and tasks happen when they are due; change"
-                    + " that with an event like 'delay n1 -> n2 1s' or 'pause n1 1s'");
+            throw new DebuggerException("in simulated time, messages, timers and tasks run at their due times;"
+                    + " to reorder them, use an event like 'delay n1 -> n2 1s' or 'pause n1 1s'");
         }
         return new At(next > now ? SimulatedTime.roundest(now, next) : now, event);
     }
@@ -247,7 +247,7 @@ public final class DebugSession {
         List<Event> chosen = timeline.chosen(step);
         Event latest = chosen.isEmpty() ? null : chosen.get(chosen.size() - 1);
         if (latest != null && latest.last()) {
-            throw new DebuggerException("after '" + latest.line() + "' all steps are automatic; go back to an"
+            throw new DebuggerException("no events can be inserted after '" + latest.line() + "'; go back to an"
                     + " earlier step to change the execution");
         }
     }
@@ -347,7 +347,7 @@ public final class DebugSession {
     }
 
     private static UnrepeatableException notRepeatable(int step) {
-        return new UnrepeatableException("step " + step + " was different in a second run: the target is not"
+        return new UnrepeatableException("step " + step + " differed when it was rerun: the target is not"
                 + " deterministic; 'heddle audit' shows the first difference");
     }
 

@@ -63,7 +63,7 @@ public final class StopParser {
     /** Returns a stop condition that matches the first step at or after the given time. */
     private static Stop atTime(String text, DebugSession session) {
         if (!session.timed()) {
-            throw new DebuggerException("there is no " + text + ": time is not simulated in this schedule");
+            throw new DebuggerException("cannot stop at " + text + ": this schedule does not use simulated time");
         }
         long nanos = new Form("12.5s").nanos(text);
         return new Stop(text, (timeline, step) -> timeline.step(step).nanos() >= nanos
@@ -83,7 +83,7 @@ public final class StopParser {
     /** Checks the syntax of a message kind, which need not have occurred yet. */
     private static String kind(String text, DebugSession session) {
         if (!text.equals(EventShape.kind(text))) {
-            throw new DebuggerException("cannot stop at '" + text + "'; specify a kind (VoteReply), a condition"
+            throw new DebuggerException("cannot stop at '" + text + "'; specify a message type (VoteReply), a condition"
                     + " (n1.term>=2) or an event (crash n2)");
         } else if (session.nodes().contains(text) && !session.timeline().kinds().contains(text)) {
             throw new DebuggerException("'" + text + "' is a node; use one of its fields (" + text + ".FIELD), or an"

@@ -89,7 +89,7 @@ public final class ScenarioSource implements TargetSource {
                 throw new UsageException(e.getMessage(), e);
             } else if (e instanceof LinkageError) {
                 throw new UsageException("the scenario class " + scenario + " cannot be linked: " + e
-                        + "; does the classpath contain different versions of its libraries?", e);
+                        + "; check the classpath for conflicting library versions", e);
             }
             throw e;
         }

@@ -9,7 +9,7 @@ public record Shard(int number, int of) {
 
     public Shard {
         if (number < 1 || number > of) {
-            throw new IllegalArgumentException("there is no shard " + number + " of " + of);
+            throw new IllegalArgumentException("shard " + number + " of " + of + " is out of range");
         }
     }
 
@@ -19,7 +19,7 @@ public record Shard(int number, int of) {
         boolean valid = text.matches("[1-9][0-9]{0,5}/[1-9][0-9]{0,5}");
         if (!valid || Integer.parseInt(parts[0]) > Integer.parseInt(parts[1])) {
             throw new UsageException(
-                    "the shard '" + text + "' must be of the form K/N, from 1/N to N/N, as in 3/20");
+                    "invalid shard '" + text + "'; expected K/N with K between 1 and N, such as 3/20");
         }
         return new Shard(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
     }

@@ -65,7 +65,7 @@ final class Installations {
                     : programs.computeIfAbsent(List.of(program.mainClass(), program.sources(), server),
                             unknown -> install(program, server));
         } catch (LoadingException e) {
-            throw new IllegalArgumentException("the program of " + node.name() + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException("cannot load the program for " + node.name() + ": " + e.getMessage(), e);
         }
     }
 

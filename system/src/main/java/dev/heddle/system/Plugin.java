@@ -39,7 +39,7 @@ public interface Plugin {
      * @throws IllegalArgumentException if the library's settings are invalid
      */
     default Function<World, TargetSystem> prepareActors(DefinedScenario scenario) {
-        throw new IllegalArgumentException("the nodes are not processes, but the classpath has no actor library");
+        throw new IllegalArgumentException("an actor scenario requires Akka or Pekko on the classpath");
     }
 
     /**

@@ -73,9 +73,9 @@ public final class ScenarioTargets implements TargetFactory {
         }
         if (scenarios.isEmpty()) {
             throw new IllegalArgumentException(name.isEmpty()
-                    ? type.getName() + " has no scenario: add a method without parameters that returns a "
+                    ? type.getName() + " has no scenario: add a no-argument method that returns a "
                             + Scenario.class.getName()
-                    : type.getName() + " has no method '" + name + "' without parameters that returns a "
+                    : type.getName() + " does not have a no-argument method '" + name + "' that returns a "
                             + Scenario.class.getName());
         } else if (scenarios.size() > 1) {
             throw new IllegalArgumentException(type.getName() + " has several scenarios; specify one of them: "
@@ -137,14 +137,15 @@ public final class ScenarioTargets implements TargetFactory {
             // Both repliesToEachCommand and repliesAgain report their violations under this id.
             if (!seen.add(invariant.id()) && !invariant.id().equals("no-progress")) {
                 throw new IllegalArgumentException(
-                        "two properties are named '" + invariant.id() + "'; give each its own name");
+                        "two properties are named '" + invariant.id() + "'; names must be unique");
             }
         }
         for (Invariant invariant : scenario.optional) {
             if (invariant.within() != null && invariant.within().compareTo(scenario.recoveryPhase()) > 0) {
                 throw new IllegalArgumentException(
-                        "the property '" + invariant.id() + "' needs a longer recovery phase than"
-                                + " the scenario has; add recoversWithin(…) with its deadline, or pass it to check");
+                        "the property '" + invariant.id() + "' needs a longer recovery phase than the scenario"
+                                + " provides; extend the phase with recoversWithin(…),"
+                                + " or pass the property to check(…)");
             }
         }
         for (String skipped : scenario.spec.skipped) {
@@ -188,8 +189,8 @@ public final class ScenarioTargets implements TargetFactory {
         } catch (InvocationTargetException e) {
             throw refusal("the constructor of " + type.getName(), e.getCause());
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new IllegalArgumentException(type.getName() + " cannot be created: make the method "
-                    + method.getName() + " static, or add a constructor without parameters", e);
+            throw new IllegalArgumentException(type.getName() + " cannot be instantiated: make the method "
+                    + method.getName() + " static, or add a no-argument constructor", e);
         }
     }
 

@@ -46,8 +46,8 @@ public final class ActorPlugin implements Plugin {
     public Function<World, Deployment> prepareProcesses(Definition definition, ClassLoader loader) {
         if (definition.spec.launcher != null
                 && loader.getResource("akka.cluster.Cluster".replace('.', '/') + ".class") == null) {
-            throw new IllegalArgumentException("the scenario is a cluster, but the classpath has no"
-                    + " akka.cluster.Cluster; add the cluster-typed module and its dependencies");
+            throw new IllegalArgumentException("the scenario is a cluster, but akka.cluster.Cluster is not on the"
+                    + " classpath; add the cluster-typed module and its dependencies");
         }
         if (definition.invariants.stream().noneMatch(known -> known.id().equals(OneAtATime.ALL.get(0).id()))) {
             definition.invariants.addAll(0, OneAtATime.ALL);

@@ -97,7 +97,7 @@ class HostileActorsTest {
             a property asserts                            2   the invariant p threw AssertionError: expected 1 (at Hosti
             a property has no name                        2   a property has no name; the first argument of always, neve
             a property has a strange name                 10  counter has list=[], count=2
-            a ready made property is given twice          2   two properties are named 'no-dead-letters'; give each its
+            a ready made property is given twice          2   two properties are named 'no-dead-letters'; names must be
             an optional property needs more time          2   the property 'no-progress' needs a longer recovery phase t
             a memory cannot be created                    2   the invariant p threw IllegalStateException: no memory (at
             a command has control characters              10  counter has list=[], count=2
@@ -107,7 +107,7 @@ class HostileActorsTest {
             a million clients                             0
             two billion commands                          0
             a recovery phase of 1000 years                2   recoversWithin must be between 0 and 2^31 ms, was PT876000
-            a share of 5                                  2   the settle fraction must be above 0 and at most 1, was 5.0
+            a share of 5                                  2   the fraction of executions with a recovery phase must be a
             a negative weight                             2   the weight of crash must be 0 or more, was -1.0
             a weight that is no number                    2   the weight of crash must be 0 or more, was NaN
             a negative clock skew                         2   the maximum clock skew must be between 0 and 1 day, was PT

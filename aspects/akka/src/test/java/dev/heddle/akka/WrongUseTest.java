@@ -22,7 +22,7 @@ class WrongUseTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             no node | a scenario needs at least one node: Scenario.of(node(…), …)
-            two nodes of one name | two nodes are named 'counter'; give each its own name
+            two nodes of one name | two nodes are named 'counter'; names must be unique
             commands for an unknown node | clients send commands to 'other', which is not a node in the scenario; \
             add it to Scenario.of(…)
             a command that cannot be read back | a command cannot be written to schedules: Callback.run: a lambda \
@@ -31,10 +31,10 @@ class WrongUseTest {
             reconstructed from its fields; use a record, a case class or a static class
             a command that throws | a command for counter threw java.lang.IllegalStateException: out of numbers
             a command that is null | a command for counter is null; return a message
-            a service without an interface | a fake requires an interface, but java.util.ArrayList is a class; put \
-            an interface between the actors and the service
+            a service without an interface | a fake requires an interface, but java.util.ArrayList is a class; \
+            access the service through an interface
             a property that throws | the invariant small threw java.lang.IndexOutOfBoundsException: Index: 1 Size: 1
-            two properties of one name | two properties are named 'small'; give each its own name
+            two properties of one name | two properties are named 'small'; names must be unique
             a property of an unknown node | a property reads 'other', which is not a node in the scenario (nodes: \
             counter); add it to Scenario.of(…)
             a field that does not exist | Counter has no field 'cuont' (fields: count)

@@ -263,7 +263,7 @@ class HeddleTestTest {
     @Test
     void aScheduleThatDoesNotExistIsNamed() {
         assertHas(only(run(Holds.class, Map.of("heddle.schedule", "target/none.schedule"))),
-                TestExecutionResult.Status.FAILED, "there is no file 'target/none.schedule'");
+                TestExecutionResult.Status.FAILED, "cannot find file 'target/none.schedule'");
     }
 
     @Test
@@ -326,7 +326,7 @@ class HeddleTestTest {
                 "when src/test/corpora/kept/spills-again.schedule is replayed", "drops from 3 to 4",
                 "-Dheddle.schedule=");
         assertHas(all.get(1), TestExecutionResult.Status.SUCCESSFUL);
-        assertHas(all.get(2), TestExecutionResult.Status.FAILED, "there is no scenario com.example.Another");
+        assertHas(all.get(2), TestExecutionResult.Status.FAILED, "the scenario com.example.Another does not exist");
     }
 
     @Test
@@ -389,7 +389,7 @@ class HeddleTestTest {
     void aHandlerThatHangsFailsTheTest() {
         try {
             assertHas(only(run(Hangs.class)), TestExecutionResult.Status.FAILED,
-                    "unsupported: a handler has been running for ", "Glass.poured", "it keeps running",
+                    "unsupported: a handler has been running for ", "Glass.poured", "keeps running",
                     "found.schedule");
         } finally {
             Security.setProperty(Glass.RELEASED, "");
@@ -400,7 +400,7 @@ class HeddleTestTest {
     void aMethodMustReturnItsScenario() {
         assertHas(only(finished(EngineTestKit.engine("heddle-scenarios").selectors(selectClass(Annotated.class))
                 .filters(TagFilter.includeTags("empty")))), TestExecutionResult.Status.FAILED,
-                "no method 'returnsNothing' without parameters that returns a dev.heddle.api.Scenario");
+                "not have a no-argument method 'returnsNothing' that returns a dev.heddle.api.Scenario");
     }
 
     @Test

@@ -34,7 +34,7 @@ public class NamedTask extends Task {
 
     @Override
     protected final void perform() {
-        throw new IllegalStateException("the task '" + text + "' has no code of its own");
+        throw new IllegalStateException("the task '" + text + "' cannot be run directly");
     }
 
     @Override

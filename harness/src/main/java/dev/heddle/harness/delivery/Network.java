@@ -286,11 +286,11 @@ public final class Network {
 
     void assertConsistent() {
         for (int i = 0; i < active.size(); i++) {
-            assert active.get(i).activeIndex == i : "a channel has lost its place";
-            assert active.get(i).size() > 0 && !blocked(active.get(i)) : "an active channel cannot deliver";
+            assert active.get(i).activeIndex == i : "a channel's index does not match its position in the active list";
+            assert active.get(i).size() > 0 && !blocked(active.get(i)) : "an active channel is empty or blocked";
         }
         assert channels.stream().filter(channel -> channel.size() > 0 && !blocked(channel)).count() == active.size()
-                : "a channel that can deliver is not active";
+                : "a channel with a deliverable message is missing from the active list";
     }
 
     /** Caps the arrival time of all pending messages. */

@@ -165,8 +165,8 @@ public final class PendingEvents {
         network.assertConsistent();
         timers.assertConsistent();
         for (Pending pending : ready) {
-            assert pending.turn != null && pending.isQueued() : "a ready step has nothing to run";
-            assert pending.receiver().node().up() : "a ready step survived the crash of its node";
+            assert pending.turn != null && pending.isQueued() : "a step is marked as ready, but has no work to run";
+            assert pending.receiver().node().up() : "a step is still ready although its node has crashed";
         }
     }
 

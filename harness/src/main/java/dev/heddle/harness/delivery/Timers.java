@@ -72,8 +72,8 @@ public final class Timers {
     void assertConsistent() {
         assert byDueTime.isEmpty() || byDueTime.size() == size() : "a timer's due time changed while it was armed";
         for (int i = 0; i < size(); i++) {
-            assert armed.get(i).index == i : "a timer has lost its place";
-            assert armed.get(i).owner().node().up() : "a timer survived the crash of its node";
+            assert armed.get(i).index == i : "a timer's index does not match its position in the list of armed timers";
+            assert armed.get(i).owner().node().up() : "a timer is still armed although its node has crashed";
         }
     }
 

@@ -62,7 +62,7 @@ public record Command(String client, String node, String text) implements Extern
 
     @Override
     public String blockedReason(World world) {
-        return world.node(node) == null ? "there is no node " + node : "clients do not send this command to " + node;
+        return world.node(node) == null ? "unknown node " + node : "clients do not send this command to " + node;
     }
 
     @Override

@@ -24,7 +24,7 @@ public record Settle(int millis) implements LastEvent {
 
     public Settle {
         if (millis < 1) {
-            throw new IllegalArgumentException("the duration of settle must be positive, was " + millis + " ms");
+            throw new IllegalArgumentException("the 'settle' duration must be positive, was " + millis + " ms");
         }
     }
 
@@ -100,7 +100,7 @@ public record Settle(int millis) implements LastEvent {
 
         @Override
         public String blockedReason(World world) {
-            return "a round can only follow 'settle', in simulated time";
+            return "'next round' requires simulated time and a preceding 'settle' event";
         }
 
         @Override

@@ -115,7 +115,7 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
     @Override
     public String blockedReason(World world) {
         return isForbidden(world)
-                ? "a server loses power only with Scenario.serversLosePower()"
+                ? "power loss on a server requires Scenario.serversLosePower()"
                 : NodeAction.super.blockedReason(world);
     }
 

@@ -51,7 +51,7 @@ final class FaultDuringDelivery implements Effect {
     static Handover read(Form form, String node, String line) {
         Handover handover = (Handover) HANDOVERS.parse(line);
         if (!nodeOf(handover).equals(form.name(node))) {
-            throw new IllegalArgumentException("the fault is in '" + node + "', but the delivery is to '"
+            throw new IllegalArgumentException("the fault targets '" + node + "', but the delivery is to '"
                     + nodeOf(handover) + "'; both must refer to the same node");
         }
         return handover;

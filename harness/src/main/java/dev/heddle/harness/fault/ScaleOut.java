@@ -82,7 +82,8 @@ public final class ScaleOut {
         public String blockedReason(World world) {
             return world.node(node) != null && world.node(node).isServer()
                     ? "a server cannot be reserved"
-                    : "each node except the first can be reserved once, at 0s and before all other events";
+                    : "'reserve' must be at 0s, before all other events;"
+                            + " it cannot be repeated or applied to the first node";
         }
 
         @Override
@@ -115,7 +116,7 @@ public final class ScaleOut {
 
         @Override
         public String blockedReason(World world) {
-            return node + " has already started; a node can be added once, after 'at 0s reserve " + node + "'";
+            return node + " has already started; a node can be added only once, after 'at 0s reserve " + node + "'";
         }
 
         @Override

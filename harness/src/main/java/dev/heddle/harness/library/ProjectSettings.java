@@ -54,7 +54,8 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
         names(values, "include").forEach(name -> packages.put(name, true));
         names(values, "exclude").forEach(name -> packages.put(name, false));
         String races = values.getProperty("failOnRaces", "harmful").strip();
-        require(races.matches("none|harmful|all"), "failOnRaces is '" + races + "'; use none, harmful or all");
+        require(races.matches("none|harmful|all"),
+                "invalid failOnRaces value '" + races + "'; use none, harmful or all");
         var postgres = new LocalDatabase(values.getProperty("postgres", "").strip(), words(values, "postgresScripts"));
         require(postgres.scripts.isEmpty() || !postgres.url.isEmpty(), "postgresScripts requires postgres to be set");
         return new ProjectSettings(packages, FailingRaces.valueOf(races.toUpperCase(Locale.ROOT)),
@@ -69,7 +70,8 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
     private static List<String> names(Properties values, String key) {
         List<String> names = words(values, key);
         names.forEach(name -> require(name.matches("[\\w$]+(\\.[\\w$]+)*"),
-                key + " has '" + name + "'; specify a package or a class, such as com.example.shop"));
+                key + " contains the invalid name '" + name
+                        + "'; specify a package or a class, such as com.example.shop"));
         return names;
     }
 

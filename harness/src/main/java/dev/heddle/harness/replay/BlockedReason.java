@@ -48,7 +48,7 @@ public final class BlockedReason {
 
     private static String state(String name, Node node) {
         if (node == null) {
-            return "there is no node " + name;
+            return "unknown node " + name;
         } else if (node.up()) {
             return name + " is up";
         } else if (node.reserved()) {

@@ -37,7 +37,8 @@ public record Preferences(
                     "the maximum clock skew must be between 0 and 1 day, was " + maxClockSkew);
         }
         if (!(settleShare > 0 && settleShare <= 1)) {
-            throw new IllegalArgumentException("the settle fraction must be above 0 and at most 1, was " + settleShare);
+            throw new IllegalArgumentException("the fraction of executions with a recovery phase must be above 0 and"
+                    + " at most 1, was " + settleShare);
         }
         weights = Map.copyOf(weights);
         weights.forEach((move, weight) -> {

@@ -87,7 +87,7 @@ public record Form(String example) {
     /** Parses a time in seconds, such as {@code 14.2s}. Returns it in nanoseconds. */
     public long nanos(String text) {
         if (!SECONDS.matcher(text).matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a time in seconds, such as 0.003s");
+            throw new IllegalArgumentException("invalid time '" + text + "'; expected seconds, such as 0.003s");
         }
         return new BigDecimal(text.substring(0, text.length() - 1)).movePointRight(DECIMALS).longValueExact();
     }

@@ -55,9 +55,9 @@ public record Latency(long leastMicros, long mostMicros, double loss) {
         }
         Matcher matcher = RANGE.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("the latency '" + text + "' is neither a profile ("
-                    + String.join(", ", PROFILES.stream().map(Named::name).toList()) + ") nor a range such as"
-                    + " 1ms..50ms or, with 2% of the messages lost, 1ms..50ms,2%");
+            throw new IllegalArgumentException("invalid latency '" + text + "'; expected a profile ("
+                    + String.join(", ", PROFILES.stream().map(Named::name).toList())
+                    + ") or a range with an optional loss rate, such as 1ms..50ms or 1ms..50ms,2%");
         }
         String loss = matcher.group(5);
         return new Latency(

@@ -118,7 +118,7 @@ public final class ScheduleFormat {
         }
         if (timed && (events.isEmpty() || !events.get(events.size() - 1).last())) {
             throw new ScheduleException(
-                    file, lines.size(), "the end of the execution is missing; add a last line such as 'at 10s end'");
+                    file, lines.size(), "the schedule has no end event; add a final line such as 'at 10s end'");
         }
         return events;
     }
@@ -132,7 +132,7 @@ public final class ScheduleFormat {
             throw new IllegalArgumentException("an event with a timestamp requires the header 'timing: simulated'");
         }
         if (before != null && event.atNanos() < before.atNanos()) {
-            throw new IllegalArgumentException("this event is earlier than the one above, at "
+            throw new IllegalArgumentException("this event is earlier than the previous event, which is at "
                     + Form.seconds(before.atNanos()) + "; sort the events by time");
         }
     }

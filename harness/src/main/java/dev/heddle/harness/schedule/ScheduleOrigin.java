@@ -42,8 +42,8 @@ public enum ScheduleOrigin {
     static ScheduleOrigin parse(String value) {
         String stated = value.replaceFirst("^found [0-9a-f]{8}$", FOUND.words);
         return Stream.of(values()).filter(origin -> origin.words.equals(stated)).findFirst().orElseThrow(
-                () -> new IllegalArgumentException("unknown origin '" + value + "'; write '" + EDITED.words + "' or '"
-                        + WRITTEN.words + "'"));
+                () -> new IllegalArgumentException(
+                        "unknown origin '" + value + "'; expected '" + EDITED.words + "' or '" + WRITTEN.words + "'"));
     }
 
     /** Returns the header line for a schedule's text. */

@@ -25,7 +25,7 @@ public record Vocabulary(List<Verb> verbs) {
             }
         }
         throw new IllegalArgumentException("unknown event '" + Excerpt.of(word, MAX_SHOWN)
-                + "'; an event begins with one of "
+                + "'; expected one of "
                 + String.join(", ", verbs.stream().limit(MAX_LISTED).map(Verb::word).toList())
                 + (verbs.size() > MAX_LISTED ? " and the others in docs/schedule-format.md" : ""));
     }

@@ -53,7 +53,7 @@ public final class SecretOptions {
                 .or(() -> supplied.stream().filter(real -> Secrets.withoutNumbers(Secrets.maskArgument(real))
                         .equals(Secrets.withoutNumbers(option))).findFirst())
                 .orElseThrow(() -> new IllegalArgumentException("a secret is masked in the target option '" + option
-                        + "'; put the whole option with its real value into the environment variable " + VARIABLE));
+                        + "'; provide the unmasked option in the environment variable " + VARIABLE));
     }
 
     /** Returns the environment variables that pass the options to a child JVM. */

@@ -43,7 +43,7 @@ public final class SecretStore {
             int number = Integer.parseInt(mask.group(1));
             if (number < 1 || number > values.size()) {
                 throw new IllegalArgumentException("unknown mask " + mask.group() + " in '" + text
-                        + "'; write a value instead of the mask");
+                        + "'; replace the mask with the actual value");
             }
             return Matcher.quoteReplacement(values.get(number - 1));
         });

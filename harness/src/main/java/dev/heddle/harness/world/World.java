@@ -134,7 +134,7 @@ public final class World {
 
     /** Performs an action and records it. */
     public void apply(Action action) {
-        assert threads().isOwnedByCaller() : "a thread took a step out of turn";
+        assert threads().isOwnedByCaller() : "a thread ran without being scheduled";
         assert !(action instanceof Pending pending) || isPending(pending) : "the chosen step is not pending";
         assert !(action instanceof Pending pending) || model().allows(pending) : "the chosen step is not due";
         history.performed(action, simulated() ? action instanceof Intervention : !recoveryPhase.begun());

@@ -191,7 +191,7 @@ class VocabularyTest {
     @ValueSource(strings = {"throw n1 during boot n1", "crash n1 during recover n1 after write 1"})
     void faultsHappenInHandlersOnly(String line) {
         String message = assertThrows(IllegalArgumentException.class, () -> Faults.VOCABULARY.parse(line)).getMessage();
-        assertTrue(message.contains("begins with one of deliver, fire, run"), message);
+        assertTrue(message.contains("expected one of deliver, fire, run"), message);
     }
 
     @Test

@@ -49,12 +49,13 @@ class ScheduleErrorsTest {
     void eventsInSimulatedTime() {
         String head = HEAD.replace("schedule 1", "schedule 2") + "timing: simulated wan\n\n";
         refused(head + "crash n1\n", "8: an event in simulated time needs a timestamp, such as 'at 14.2s crash n1'");
-        refused(head + "at 2s crash n1\nat 1.9s recover n1\n", "9: this event is earlier than the one above, at 2s");
-        refused(head + "at 3ms crash n1\n", "8: '3ms' is not a time in seconds, such as 0.003s");
-        refused(head + "at 2s crash n1\n", "8: the end of the execution is missing");
+        refused(head + "at 2s crash n1\nat 1.9s recover n1\n",
+                "9: this event is earlier than the previous event, which is at 2s");
+        refused(head + "at 3ms crash n1\n", "8: invalid time '3ms'; expected seconds, such as 0.003s");
+        refused(head + "at 2s crash n1\n", "8: the schedule has no end event");
         refused(head + "at 2s deliver n1 -> n2 x #1\n", "8: unknown event 'deliver'");
         refused(HEAD + "\nat 2s crash n1\n", "7: an event with a timestamp requires the header 'timing: simulated'");
-        refused(HEAD + "timing: simulated mars\n\n", "6: timing: the latency 'mars' is neither a profile");
+        refused(HEAD + "timing: simulated mars\n\n", "6: timing: invalid latency 'mars'; expected a profile");
         refused(HEAD + "begins-at: today\n\n", "6: begins-at: invalid date 'today'");
     }
 

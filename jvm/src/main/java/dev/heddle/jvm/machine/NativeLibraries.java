@@ -75,8 +75,8 @@ public final class NativeLibraries {
         if (Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip)
                 .noneMatch(name -> !name.isEmpty() && file.contains(name))) {
             throw new UnsatisfiedLinkError(Carrier.deny("loaded native code",
-                    "configure the library to use its Java implementation; if it has no side effects, add part of the"
-                            + " name " + file + " to the system property " + ALLOWED));
+                    "configure the library to use its Java implementation; if it has no side effects, add " + file
+                            + " (or part of that name) to the system property " + ALLOWED));
         }
     }
 

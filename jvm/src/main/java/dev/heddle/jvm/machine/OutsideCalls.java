@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Calls that reach beyond the simulation. They are blocked, or handled within the simulation. */
 public final class OutsideCalls {
-    private static final String SAME_PROCESS = "remove the call: Heddle runs in the same process";
+    private static final String SAME_PROCESS = "remove the call, because it would also terminate Heddle";
 
     private OutsideCalls() {}
 
@@ -81,7 +81,7 @@ public final class OutsideCalls {
     public static void beforeNativeService() {
         if (ThreadCalls.runsNode()) {
             throw new UnsupportedOperationException(
-                    Carrier.deny("used a JDK service that needs the real machine",
+                    Carrier.deny("used a JDK service that cannot be simulated",
                             "disable this application feature; see docs/boundary.md"));
         }
     }

@@ -8,7 +8,7 @@ import java.net.SocketException;
 /** The process that opens a socket. */
 public interface SocketOwner {
     /** The action that is reported when a process opens an unsupported socket. */
-    String OTHER_SOCKET = "opened a socket that is asynchronous, or neither TCP nor UDP";
+    String OTHER_SOCKET = "opened an unsupported socket (asynchronous, or neither TCP nor UDP)";
 
     TcpNetwork network();
 

@@ -142,7 +142,7 @@ class SocketState {
             throw new ConnectException("Connection timed out");
         } else if (!connection.isEstablished()) {
             throw new ConnectException(host.network().mayBeReal(connection.remote)
-                    ? "Connection refused: no simulated node or service listens at " + connection.remote
+                    ? "Connection refused: no simulated node or service is listening at " + connection.remote
                             + (denied ? " " + UncontrolledBehavior.REFUSED : "")
                     : "Connection refused");
         }

@@ -44,7 +44,8 @@ final class ActCommands {
                         List.of(), this::skip),
                 new DebuggerCommand(List.of("forget"), "forget", "remove all later events of the schedule",
                         List.of(), this::forget),
-                new DebuggerCommand(List.of("save"), "save FILE", "save the events up to here as a schedule",
+                new DebuggerCommand(List.of("save"), "save FILE",
+                        "save the events up to the current step as a schedule",
                         List.of("The schedule is replayed strictly before it is written."), this::save));
     }
 
@@ -67,7 +68,7 @@ final class ActCommands {
                 .<Event>map(Boot::new)
                 .toList();
         if (boots.isEmpty()) {
-            throw new DebuggerException("every node has booted; 'recover' restarts a node that crashed");
+            throw new DebuggerException("all nodes have already booted; 'recover' restarts a node that crashed");
         }
         return boots;
     }
@@ -92,7 +93,7 @@ final class ActCommands {
         String[] words = arguments.split(" +");
         int steps = Arguments.count(words[0], EXPLORED);
         if (words.length > 2 || words.length == 2 && !words[1].matches("-?[0-9]{1,18}")) {
-            throw new DebuggerException("expected go [N] [SEED], not '" + arguments + "'");
+            throw new DebuggerException("expected 'go [N] [SEED]', but got '" + arguments + "'");
         }
         long seed = words.length == 2 ? Long.parseLong(words[1]) : session.header().seed() + ++explorations;
         int from = session.position();
@@ -135,7 +136,7 @@ final class ActCommands {
             throw new DebuggerException("'" + name + "' is a directory; specify a file like "
                     + file.resolve("saved.schedule"));
         } else if (Files.exists(file)) {
-            throw new DebuggerException("'" + name + "' exists; choose another name");
+            throw new DebuggerException("'" + name + "' already exists; choose another name");
         }
         Schedule schedule = session.saved();
         boolean violated = !schedule.header().violation().isEmpty();

@@ -85,9 +85,9 @@ final class LookCommands {
         if (arguments.isEmpty() || words[0].equals("step")) {
             int step = words.length > 1 ? Arguments.step(words[1]) : session.position();
             if (step == 0) {
-                throw new DebuggerException("no step has run yet; use why step K or why N");
+                throw new DebuggerException("no step has run yet; use 'why step K' or 'why N'");
             } else if (step > session.timeline().size()) {
-                throw new DebuggerException("there is no step " + step + "; the last one is "
+                throw new DebuggerException("step " + step + " is out of range; the last step is "
                         + session.timeline().size());
             }
             view.event(step);
@@ -109,7 +109,7 @@ final class LookCommands {
 
     private void list(String arguments) {
         if (!arguments.isEmpty() && !arguments.equals(ALL)) {
-            throw new DebuggerException("expected list or list all, not '" + arguments + "'");
+            throw new DebuggerException("expected 'list' or 'list all', but got '" + arguments + "'");
         }
         List<TimelineEntry> script = session.timeline().script();
         int next = session.timeline().nextEntry(session.position());

@@ -26,10 +26,10 @@ final class MoveCommands {
 
     List<DebuggerCommand> all() {
         return List.of(
-                new DebuggerCommand(List.of("step", "s", "next", "n"), "step [N]", "go forward one step, or N",
+                new DebuggerCommand(List.of("step", "s", "next", "n"), "step [N]", "go forward N steps (default: 1)",
                         List.of("Stops at a breakpoint."), this::step),
                 new DebuggerCommand(List.of("back", "b"), "back [N|SPEC]",
-                        "go back one step, or N, or to the last step that matches",
+                        "go back N steps (default: 1), or to the last matching step",
                         List.of("'step' moves forward again. The exact state is restored, even across crashes.", STOPS,
                                 STATES),
                         this::back),
@@ -37,14 +37,14 @@ final class MoveCommands {
                         List.of(), this::goTo),
                 new DebuggerCommand(List.of("run", "r", "continue", "c"), "run",
                         "continue to the next breakpoint, or to the end",
-                        List.of("With a task, as in 'run n1 TASK#1', it runs the task."), this::run),
+                        List.of("To run a pending task instead, use 'run n1 TASK#1'."), this::run),
                 new DebuggerCommand(List.of("until", "u"), "until SPEC", "continue to the first step that matches",
                         List.of(STOPS, STATES, "Stops at a breakpoint. If no step matches, the position is unchanged."),
                         this::until),
                 new DebuggerCommand(List.of("break", "br"), "break SPEC", "stop at every step that matches",
                         List.of(STOPS, STATES), this::breakAt),
                 new DebuggerCommand(List.of("breaks"), "breaks", "list breakpoints", List.of(), this::breaks),
-                new DebuggerCommand(List.of("delete", "del"), "delete [N]", "remove a breakpoint, or all",
+                new DebuggerCommand(List.of("delete", "del"), "delete [N]", "remove one or all breakpoints",
                         List.of(), this::delete));
     }
 

@@ -114,7 +114,7 @@ public record JsonMapper(Path directory) {
         try {
             return type.cast(toRecord((Map<?, ?>) parsed, type));
         } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new IllegalArgumentException("the JSON is not a " + type.getSimpleName(), e);
+            throw new IllegalArgumentException("cannot convert the JSON to a " + type.getSimpleName(), e);
         }
     }
 

@@ -117,12 +117,12 @@ class CommandsTest {
             stepp            | unknown command 'stepp'; did you mean step?
             s x              | invalid number of steps 'x'
             step 0           | invalid number of steps 'x'
-            goto 9           | there is no step 9; the last one is 8
+            goto 9           | step 9 is out of range; the last step is 8
             goto             | missing argument; usage: goto N
             deliver 9        | there is no pending item 9
             deliver Vote     | no pending item matches 'Vote'
             fire tick        | matches 3 pending items; use a number: 2 n1 tick #2, 3 n2 tick #1, 4 n3 tick #1
-            crash n9         | there is no node 'n9' (known: n1, n2, n3)
+            crash n9         | unknown node 'n9' (known: n1, n2, n3)
             crash            | expected the form
             command n1 x     | 'x' is no count
             cut n1           | expected the form
@@ -132,16 +132,16 @@ class CommandsTest {
             no message, timer or task of kind 'Cuont' yet; did you mean Count? (known: tick, Count, note)
             until n1.cuont=1 | n1 has no field 'cuont'; did you mean count?
             until n7.count=1 | unknown node 'n7' in 'n7.count' (known: n1, n2, n3)
-            until foo bar    | cannot stop at 'foo bar'; specify a kind
-            until crash n7   | there is no node 'n7' (known: n1, n2, n3)
+            until foo bar    | cannot stop at 'foo bar'; specify a message type
+            until crash n7   | unknown node 'n7' (known: n1, n2, n3)
             break n1         | 'n1' is a node; use one of its fields (n1.FIELD), or an event (crash n1)
             back Cuont       | no earlier step matches 'Cuont'; still after step 4; there is no message
             save /dev/null/x | cannot write '/dev/null/x' ('/dev/null' is not a directory); choose another name
             save             | missing argument; usage: save FILE
             delete 3         | there is no breakpoint 3
-            go 5 random      | expected go [N] [SEED], not '5 random'
+            go 5 random      | expected 'go [N] [SEED]', but got '5 random'
             foo              | unknown command 'foo'; 'help' lists them
-            state n0         | there is no node 'n0'
+            state n0         | unknown node 'n0'
             list some        | expected list or list all
             quit now         | unexpected argument 'now'
             """)
@@ -232,7 +232,7 @@ class CommandsTest {
                 """, debugger.say("why step 8"));
         assertTrue(debugger.say("goto 7", "why note").endsWith("because of step 2: boot n2"));
         assertTrue(debugger.say("why step 1").endsWith("no earlier step caused it"));
-        assertTrue(debugger.refused("why step 99").contains("there is no step 99"));
+        assertTrue(debugger.refused("why step 99").contains("step 99 is out of range"));
     }
 
     @Test
@@ -263,7 +263,7 @@ class CommandsTest {
     void bootWithoutArgumentsBootsAllNodes() {
         TestDebugger nothing = new TestDebugger(Counters.upTo(100), "");
         assertEquals(3, nothing.say("boot").lines().filter(l -> l.contains("  boot n")).count());
-        assertTrue(nothing.refused("boot").contains("every node has booted"));
+        assertTrue(nothing.refused("boot").contains("all nodes have already booted"));
     }
 
     @Test

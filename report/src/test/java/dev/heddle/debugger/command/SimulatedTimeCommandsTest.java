@@ -56,7 +56,7 @@ class SimulatedTimeCommandsTest {
     @Test
     void messagesCannotBeDeliveredEarly() {
         debugger.say("until 0.1s");
-        assertTrue(debugger.refused("1").contains("happen when they are due; change that with"));
+        assertTrue(debugger.refused("1").contains("run at their due times; to reorder them, use"));
         assertTrue(debugger.refused("at 0.01s crash n1").contains("the time is already 0.1s"));
     }
 
@@ -94,6 +94,6 @@ class SimulatedTimeCommandsTest {
 
     @Test
     void noEventCanFollowARecoveryPhase() {
-        assertTrue(debugger("at 0.1s settle 1s").refused("at 0.3s crash n1").contains("all steps are automatic"));
+        assertTrue(debugger("at 0.1s settle 1s").refused("at 0.3s crash n1").contains("no events can be inserted"));
     }
 }

@@ -137,7 +137,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
         arguments.add("--record=" + file);
         FreshJvm.Result result = jvm.run(flags, arguments);
         if (!List.of(ExitCode.OK, ExitCode.USAGE, ExitCode.DIVERGED, ExitCode.UNSUPPORTED).contains(result.exit())) {
-            throw new IOException("the other JVM failed with exit code " + result.exit() + ": " + result.text());
+            throw new IOException("the forked JVM failed with exit code " + result.exit() + ": " + result.text());
         }
         return result;
     }

@@ -65,7 +65,7 @@ public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions 
             }
         } catch (IOException | UncheckedIOException e) {
             IOException cause = e instanceof IOException io ? io : ((UncheckedIOException) e).getCause();
-            throw new UsageException("the recording '" + path + "' cannot be written (" + FileErrors.to(path, cause)
+            throw new UsageException("cannot write the recording '" + path + "' (" + FileErrors.to(path, cause)
                     + "); specify another file with --record FILE", e);
         }
     }

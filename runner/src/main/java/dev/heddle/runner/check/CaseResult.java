@@ -44,7 +44,7 @@ public record CaseResult(TestStatus status, String message, List<String> details
     static CaseResult rejected(UncontrolledBehavior uncontrolled, String where, String replay) {
         List<String> next = new ArrayList<>();
         if (uncontrolled.hangs()) {
-            next.add("if the thread hangs within the JDK or a runtime, it keeps running until its JVM ends");
+            next.add("a thread that hangs inside the JDK or a language runtime keeps running until the JVM exits");
         }
         next.addAll(replaying(replay));
         return failed(List.of("unsupported: " + uncontrolled.what(), "  " + where), uncontrolled.details(), next);

@@ -122,9 +122,9 @@ public final class CheckSettings implements Fuzzer {
     }
 
     private static void orphan(Path schedule, String target) {
-        throw new UsageException(schedule + " is never replayed, because there is no scenario " + target
-                + "; correct its target, or delete it; if it belongs to another module, give each module its own"
-                + " regression directory");
+        throw new UsageException(schedule + " is never replayed, because the scenario " + target + " does not exist;"
+                + " correct its target, or delete it;"
+                + " if it belongs to another module, give each module its own regression directory");
     }
 
     /** Finds and configures the target named in a header. */

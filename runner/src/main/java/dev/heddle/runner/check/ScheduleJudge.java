@@ -52,7 +52,7 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         return result.status() != TestStatus.PASSED ? result : new CaseResult(TestStatus.SKIPPED,
                 "shows no violation, but no longer replays exactly: " + where,
                 List.of(expected, "  This is normal once the bug is fixed. If messages have changed, record the"
-                        + " schedule again by fuzzing with the bug, or remove the file."))
+                        + " schedule again by fuzzing the unfixed code, or remove the file."))
                 .with(lenient.otherServers());
     }
 

@@ -141,12 +141,12 @@ public class FreshJvm {
     private static int exit(Process process) throws IOException {
         try {
             if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
-                throw new IOException("the other JVM did not finish within " + LIMIT_MINUTES + " minutes");
+                throw new IOException("the forked JVM did not finish within " + LIMIT_MINUTES + " minutes");
             }
             return process.exitValue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for the other JVM", e);
+            throw new IOException("interrupted while waiting for the forked JVM", e);
         }
     }
 

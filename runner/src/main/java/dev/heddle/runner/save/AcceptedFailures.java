@@ -150,7 +150,7 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
             Files.createDirectories(file.toAbsolutePath().getParent());
             WholeFile.write(file, text.toString());
             long count = updated.values().stream().mapToLong(entry -> entry.failures.size()).sum();
-            return file + " lists " + Quantity.of(count, "accepted failure") + " now; commit it";
+            return file + " now lists " + Quantity.of(count, "accepted failure") + "; commit the file";
         } catch (IOException e) {
             throw new UsageException("cannot write " + file + ": " + FileErrors.words(e), e);
         }

@@ -21,7 +21,7 @@ public record MergedResults(List<ShardResult> results) {
         List<ShardResult> results = files.stream().map(ShardResult::read).toList();
         for (int i = 1; i < files.size(); i++) {
             if ((results.get(i).search() == null) != (results.get(0).search() == null)) {
-                throw new UsageException("there are results from both 'fuzz' and 'test' (" + files.get(0) + " and "
+                throw new UsageException("cannot combine results from 'fuzz' and 'test' (" + files.get(0) + " and "
                         + files.get(i) + "); merge each kind separately");
             }
         }

@@ -63,7 +63,7 @@ public final class RunFiles {
             Files.delete(Files.createTempFile(existing(path.toAbsolutePath()), ".heddle-", ".tmp"));
             return path;
         } catch (InvalidPathException e) {
-            throw new UsageException("--out '" + out + "' is not a path; specify a directory with --out DIR", e);
+            throw new UsageException("--out '" + out + "' is not a valid path; specify a directory with --out DIR", e);
         } catch (IOException e) {
             throw new UsageException("cannot write to '" + out + "' (" + FileErrors.in(Path.of(out), e)
                     + "); specify another directory with --out DIR", e);

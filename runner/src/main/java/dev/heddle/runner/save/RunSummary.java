@@ -89,7 +89,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         return Optional.of(verdicts.stream().filter(verdict -> verdict.executions().neglected()).count())
                 .filter(count -> count > 0)
                 .map(count -> "time ran out before " + Quantity.of(count, "concurrent test")
-                        + " ran in a second schedule, so races may have been missed; give the run more time");
+                        + " ran in a second schedule, so races may have been missed; increase the time limit");
     }
 
     /** Deletes an earlier run's summary page and Markdown file. */

@@ -76,8 +76,9 @@ public record ShardResult(int module, Shard shard, List<TestVerdict> verdicts, S
             if (!(json.get("version") instanceof Integer version)) {
                 throw new IllegalArgumentException("missing version");
             } else if (version != VERSION) {
-                throw new UsageException(file + " has format version " + version + ", but this Heddle reads version "
-                        + VERSION + "; use the same version of Heddle for all shards and for 'merge'");
+                throw new UsageException(file + " has format version " + version
+                        + ", but this release of Heddle requires version " + VERSION
+                        + "; use the same version of Heddle for all shards and for 'merge'");
             }
             return new JsonMapper(file.resolveSibling("")).convert(json.get("result"), ShardResult.class);
         } catch (IOException e) {
@@ -89,6 +90,6 @@ public record ShardResult(int module, Shard shard, List<TestVerdict> verdicts, S
 
     /** Returns the error for a corrupt file. The cause may be null. */
     public static UsageException damaged(Path file, Throwable cause) {
-        return new UsageException(file + " is damaged, or was not written by Heddle; run this shard again", cause);
+        return new UsageException(file + " is corrupt, or was not written by Heddle; run this shard again", cause);
     }
 }

@@ -31,7 +31,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
         try {
             Path path = Path.of(name);
             if (!Files.exists(path)) {
-                throw new UsageException("there is no file '" + name + "'");
+                throw new UsageException("cannot find file '" + name + "'");
             } else if (!Files.isRegularFile(path)) {
                 throw new UsageException("'" + name + "' is not a file; specify a schedule, such as "
                         + path.resolve("found.schedule"));
@@ -44,7 +44,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
         } catch (IOException e) {
             throw new UsageException("'" + name + "' cannot be read: " + FileErrors.words(e), e);
         } catch (InvalidPathException e) {
-            throw new UsageException("'" + name + "' is not a path", e);
+            throw new UsageException("'" + name + "' is not a valid path", e);
         }
     }
 
@@ -74,7 +74,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
             return read(name).schedule();
         } else if (!ownTargets && !name.contains(".")) {
             throw new UsageException(Nearest.unknown("target or schedule", name, targets)
-                    + "; a schedule is a file, and a custom target is a class name with --classpath JARS");
+                    + "; specify a schedule file, or a scenario class with --classpath JARS");
         }
         return null;
     }

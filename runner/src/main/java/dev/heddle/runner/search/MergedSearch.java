@@ -34,10 +34,11 @@ public final class MergedSearch implements Distribution {
                 settings.compare((name, value) -> result.search().settings().getOrDefault(name, ""));
             } catch (UsageException e) {
                 throw new UsageException(
-                        e.getMessage() + ", and give 'merge' the same --classpath, --config and --accept", e);
+                        e.getMessage() + ", and run 'merge' with the same --classpath, --config and --accept", e);
             }
             if (!seen.add(result.shard()) || result.shard().of() != shards.results().get(0).shard().of()) {
-                throw new UsageException("shard " + result.shard() + " overlaps another; pass results from one run");
+                throw new UsageException(
+                        "shard " + result.shard() + " overlaps another shard; merge only results from a single run");
             }
         }
     }

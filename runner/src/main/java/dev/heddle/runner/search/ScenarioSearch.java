@@ -73,7 +73,8 @@ public final class ScenarioSearch {
             return search.run(() -> observe(search.failures(), search.tally()));
         } catch (Throwable e) {
             files.save(search.failures()).stream().map(CounterexampleFiles.Saved::schedule).filter(Objects::nonNull)
-                    .forEach(file -> context.listener().note("found before the following error: " + file));
+                    .forEach(file -> context.listener().note(
+                            "saved a failure that was found before the error below: " + file));
             if (e.getCause() instanceof UsageException || e.getCause() instanceof UncontrolledException) {
                 throw (RuntimeException) e.getCause();
             } else if (e.getCause() instanceof HookError mistake) {

@@ -33,8 +33,8 @@ public record SearchPlan(SortedMap<String, String> values) {
             String there = other.apply(name, value);
             if (!there.equals(value)) {
                 throw new UsageException("all processes in a search must use the same settings, but " + name + " is "
-                        + shown(value) + " here and " + shown(there) + " in another one; use the same command and jars"
-                        + " everywhere");
+                        + shown(value) + " here and " + shown(there)
+                        + " in another process; use the same command and jars everywhere");
             }
         });
     }

@@ -66,7 +66,7 @@ public final class Choices {
             }
             FaultKind kind = Faults.ofMove(name).orElseGet(() -> Faults.named(Nearest.checked("fault", name, known)));
             if (!kind.existsOn(network)) {
-                throw new UsageException("the fault '" + name + "' does not exist on a " + network.id()
+                throw new UsageException("the fault '" + name + "' is not available on a " + network.id()
                         + " network (known: "
                         + String.join(", ", Faults.ids(Faults.ALL.stream().filter(k -> k.existsOn(network)).toList()))
                         + ")");

@@ -166,8 +166,8 @@ public record SearchSettings(SettingValues values) {
                 requireFaultOn(move, faults, header.network());
             }
             if (header.timing().simulated() && Moves.isOrder(move)) {
-                throw new UsageException(noEffect(move) + " in simulated time, where everything happens when it is"
-                        + " due; remove it, or use the timing 'asynchronous'");
+                throw new UsageException(noEffect(move) + " in simulated time, where events are ordered by their due"
+                        + " times; remove it, or use the timing 'asynchronous'");
             }
             weights.put(move, weight);
         });
@@ -184,7 +184,7 @@ public record SearchSettings(SettingValues values) {
         }
         String problem = noEffect(move) + ": the fault '" + fault.get().id() + "' ";
         if (!fault.get().existsOn(network)) {
-            throw new UsageException(problem + "does not exist on a " + network.id() + " network; remove it");
+            throw new UsageException(problem + "is not available on a " + network.id() + " network; remove it");
         }
         Set<FaultKind> wanted = new LinkedHashSet<>(faults);
         wanted.add(fault.get());

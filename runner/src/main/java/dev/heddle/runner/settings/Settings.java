@@ -57,7 +57,7 @@ public final class Settings {
 
     public static final Setting<List<String>> TARGET_OPTIONS = add("targetOptions", new Role(SCENARIOS, TARGET),
             texts("K[=V]"),
-            "The scenario's own options.");
+            "Options defined by the scenario.");
 
     public static final Setting<Integer> NODES = add("nodes", new Role(SCENARIOS, TARGET),
             number(1, 1_000).withDefault("4"),
@@ -86,8 +86,8 @@ public final class Settings {
 
     public static final Setting<List<String>> FAULTS = add("faults", new Role(SCENARIOS, EXECUTION),
             names("LIST|none|all", LIST),
-            "The faults to inject. 'all' adds the network's non-Byzantine faults to the default. Default:"
-                    + " those that the scenario tolerates.");
+            "The faults to inject. 'all' adds the network's non-Byzantine faults to the default. Default: the faults"
+                    + " that the scenario tolerates.");
 
     public static final Setting<Map<String, Double>> WEIGHTS = add("weights", new Role(SCENARIOS, EXECUTION),
             ValueType.WEIGHTS,
@@ -113,7 +113,7 @@ public final class Settings {
             LIMITS.bind(Limits::withRounds));
 
     public static final Setting<Long> ROLLOUT_GAP = add("rolloutGap", new Role(SCENARIOS, EXECUTION), DURATION,
-            "The minimum time for which all nodes serve before a rollout replaces the next one. Default: 20s.");
+            "How long all nodes must be available before a rolling update replaces the next node. Default: 20s.");
 
     public static final Setting<List<String>> INVARIANTS = add("invariants", new Role(SCENARIOS, CHECKS),
             names("ID", REPEATED),
@@ -152,12 +152,12 @@ public final class Settings {
 
     public static final Setting<Integer> JOBS = add("jobs", new Role(BOTH, PROCESS),
             number(1, 1_024),
-            "The number of workers, which does not change the result. Default: all cores, but 1 for a"
+            "The number of parallel workers. Does not affect the result. Default: all cores, but 1 for a"
                     + " scenario within a test.");
 
     public static final Setting<Path> REGRESSIONS = add("regressions", new Role(BOTH, PROCESS),
             DIRECTORY.withDefault("src/test/heddle"),
-            "The directory for regression schedules, which builds and existing tests replay first.");
+            "The directory for regression schedules, which are replayed first in builds and test runs.");
 
     public static final Setting<Boolean> KEEP = add("keep", new Role(SCENARIOS, PROCESS),
             FLAG,
@@ -184,7 +184,7 @@ public final class Settings {
 
     public static final Setting<Boolean> SPURIOUS_WAKEUPS = add(
             "spuriousWakeups", new Role(EXISTING_TESTS, SEARCH), FLAG,
-            "Let Object.wait, Condition.await and LockSupport.park return for no reason, as Java allows.",
+            "Let Object.wait, Condition.await and LockSupport.park wake up spuriously, as Java allows.",
             TEST_PLAN.bind((plan, allowed) -> new InterleavingPlan(
                     plan.seed(), plan.beginsAt(), plan.executions(), plan.nanos(), allowed)));
 
@@ -200,7 +200,7 @@ public final class Settings {
 
     public static final Setting<List<String>> ALLOW_NATIVE = add("allowNative", new Role(BOTH, JVM),
             names("LIST", LIST),
-            "Name fragments of purely computational native libraries that may be loaded, such as snappy,lz4.");
+            "The side-effect-free native libraries that may be loaded, as partial file names such as snappy,lz4.");
 
     private Settings() {}
 

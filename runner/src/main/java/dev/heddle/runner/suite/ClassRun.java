@@ -115,7 +115,7 @@ final class ClassRun {
     static TestVerdict notRun(TestSelection selection, Throwable cause) {
         boolean unloadable = cause instanceof UsageException || cause instanceof LinkageError;
         List<String> details = unloadable ? List.of() : Stream.concat(
-                Stream.of("this is a bug in Heddle; please report it with these lines:"),
+                Stream.of("this is a bug in Heddle; please report it with the following output:"),
                 new UncontrolledBehavior("", "", cause).stack().stream()).toList();
         return new TestVerdict(selection.className(), TestProgress.FIXTURE, TestVerdict.Kind.FAILED,
                 TestVerdict.Executions.NONE,

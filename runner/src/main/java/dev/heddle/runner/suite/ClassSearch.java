@@ -237,8 +237,8 @@ final class ClassSearch {
                 } else if (trial.tests().contains(TestProgress.FIXTURE)) {
                     tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, trial);
                 } else if (options.plan().executions() == 0) {
-                    throw new UsageException("the schedule is for the test '" + test + "', which "
-                            + subject.className() + " does not have; correct its target");
+                    throw new UsageException("the schedule is for the test '" + test + "', which does not exist in "
+                            + subject.className() + "; correct its target");
                 } else {
                     remarks.add(Orphans.remark(subject.className() + "#" + test));
                 }

@@ -87,8 +87,8 @@ final class ClassVerdicts {
         tallies.forEach((test, tally) -> {
             TestVerdict own = verdict(test, tally);
             if (sound && !ofFixture.skipped && tally.isEmpty()) {
-                verdicts.add(of(test, Kind.FAILED, tally, "has no result, although it was not skipped",
-                        List.of("fix: look for an earlier test that ends the run; run this test alone to check it")));
+                verdicts.add(of(test, Kind.FAILED, tally, "reported no result, although it was not skipped",
+                        List.of("fix: look for an earlier test that aborts the run, or run this test on its own")));
             } else {
                 verdicts.add(
                         sound || tally.skipped || !own.message().isEmpty() ? own : afterFixture(fixture, own));

@@ -27,7 +27,7 @@ final class NormalResults {
 
     private static final Duration LEAST_LIMIT_OF_COMPARISON = Duration.ofSeconds(30);
 
-    private static final String COMPARISON = "to see if the failure occurs there too";
+    private static final String COMPARISON = "to check whether it also fails there";
 
     private final Runs runs;
 
@@ -153,7 +153,9 @@ final class NormalResults {
                 : plain.status() == Status.PASSED ? Kind.PASSED : Kind.SKIPPED;
         return new TestVerdict(rejected.className(), rejected.test(), outcome, rejected.executions(),
                 "without Heddle; in Heddle it " + rejected.message(),
-                plain == null ? List.of("the normal JVM ended before this test reported a result") : plain.failure(),
+                plain == null
+                        ? List.of("the JVM running without Heddle exited before this test reported a result")
+                        : plain.failure(),
                 null);
     }
 

@@ -130,7 +130,7 @@ final class NormalRun {
                 jvm.directories().delete(directory);
             }
         } catch (IOException e) {
-            return withoutResults(false, "the normal JVM cannot be started: " + e.getMessage(), "");
+            return withoutResults(false, "cannot start a JVM to run the test without Heddle: " + e.getMessage(), "");
         }
     }
 
@@ -140,11 +140,11 @@ final class NormalRun {
             boolean begun = Files.exists(file);
             Map<String, Result> results = begun ? results(read(file)) : Map.of();
             return !begun || results.isEmpty() && ended.exit() != 0
-                    ? withoutResults(begun, "the normal JVM exited with code " + ended.exit(),
+                    ? withoutResults(begun, "the JVM running without Heddle exited with code " + ended.exit(),
                             begun ? ended.err() : ended.text())
                     : results;
         } catch (IOException e) {
-            return withoutResults(Files.exists(file), "the normal JVM failed: " + e.getMessage(), "");
+            return withoutResults(Files.exists(file), "the JVM running without Heddle failed: " + e.getMessage(), "");
         }
     }
 

@@ -113,7 +113,7 @@ public final class TestDiscovery {
                     .map(type -> name.contains(".") ? type : type.substring(type.lastIndexOf('.') + 1)).toList();
             throw matching.isEmpty()
                     ? new UsageException(
-                            "there is no class '" + name + "' on the classpath" + Similarity.hint(name, known))
+                            "cannot find class '" + name + "' on the classpath" + Similarity.hint(name, known))
                     : noTests(matching.get(0));
         }
         return withTests;

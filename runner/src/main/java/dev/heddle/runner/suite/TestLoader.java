@@ -40,7 +40,7 @@ final class TestLoader implements AutoCloseable {
             return (TestFramework) loader.loadClass(FRAMEWORKS).getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new UsageException("the test frameworks cannot be loaded: " + Objects.toString(e.getCause(), "" + e)
-                    + "; does the classpath contain multiple versions of them?", e);
+                    + "; check the classpath for conflicting versions", e);
         }
     }
 

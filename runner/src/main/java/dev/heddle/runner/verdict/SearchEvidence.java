@@ -48,7 +48,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     private Optional<String> lostExecutions() {
         return completeness.lost.or(
                 () -> when(tally.executions() == 0,
-                        NOTHING + "it ended before its first execution; give it more time"));
+                        NOTHING + "it ended before its first execution; increase the time limit"));
     }
 
     private Optional<String> notStarted() {
@@ -199,7 +199,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private String neverChecked(Invariant invariant) {
         if (invariant.isSituation()) {
-            return "the situation " + invariant.id() + " never occurred";
+            return "the 'sometimes' condition " + invariant.id() + " never held";
         }
         return soughtInVain(invariant)
                 .map(clause -> clause + " (to assert that there are none, test the list with isEmpty())")

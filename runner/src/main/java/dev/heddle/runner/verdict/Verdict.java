@@ -52,8 +52,8 @@ public record Verdict(int exit, String reason) {
             return new Verdict(ExitCode.UNSUPPORTED, Quantity.of(unsupported, "test is", "tests are")
                     + " unsupported and therefore not checked; " + howToAccept(setting));
         }
-        return checked || shard ? PASS : new Verdict(ExitCode.USAGE, "no test was checked: there are none,"
-                + " or all were skipped or unsupported; select or enable a test that Heddle can run");
+        return checked || shard ? PASS : new Verdict(ExitCode.USAGE, "no test was checked: none were found, or all"
+                + " were skipped or unsupported; select or enable a test that Heddle can run");
     }
 
     /** Returns the advice for an unsupported test. */

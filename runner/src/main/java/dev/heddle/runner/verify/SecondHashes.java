@@ -57,7 +57,7 @@ public final class SecondHashes {
                 String before = i < recorded.size() ? recorded.get(i) : "";
                 String after = i < now.size() ? now.get(i) : "";
                 if (!before.equals(after)) {
-                    return "the execution differs from the recorded one, starting within one second after "
+                    return "the execution differs from the recorded one, starting less than a second after "
                             + Math.min(second(before), second(after)) + "s";
                 }
             }

@@ -39,7 +39,7 @@ class SecondHashesTest {
 
     @Test
     void theFirstSecondThatDiffersIsNamed() throws IOException {
-        String message = "the execution differs from the recorded one, starting within one second after ";
+        String message = "the execution differs from the recorded one, starting less than a second after ";
         assertNull(difference(SCHEDULE, steps(1, 5)));
         assertEquals(message + "3s", difference(SCHEDULE, steps(1, 3, 5)));
         assertEquals(message + "5s", difference(SCHEDULE, steps(1)));

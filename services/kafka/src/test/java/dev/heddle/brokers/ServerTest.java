@@ -50,7 +50,7 @@ class ServerTest {
 
     @Test
     void aProgramDoesNotSeeTheClassesOfTheTest() {
-        assertRefused("the program of zk: there is no class 'kafka.Kafka'",
+        assertRefused("cannot load the program for zk: cannot find class 'kafka.Kafka'",
                 () -> askingFor(Program.inJars("kafka.Kafka", "target/classes")));
     }
 

@@ -8,6 +8,6 @@ public final class RunawayException extends IOException {
 
     /** @param work what the process did in its turn, such as "worked for 10s" */
     RunawayException(String work) {
-        super("the server " + work + " without waiting");
+        super("the server " + work + " without blocking");
     }
 }

@@ -81,7 +81,7 @@ final class InitScripts {
                 ended = psql.waitFor(1, TimeUnit.MILLISECONDS);
                 if (nowMicros > endMicros) {
                     throw HookError.wrong(name,
-                            "is still sleeping after " + MAX_SLEEP_MINUTES + " minutes; remove that wait");
+                            "is still sleeping after " + MAX_SLEEP_MINUTES + " minutes; remove the sleep");
                 }
             }
             if (psql.exitValue() != 0) {

@@ -84,7 +84,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
     private static DatabaseSetup.Credentials owner(Map<String, String> environment) {
         boolean trusts = "trust".equals(environment.get("POSTGRES_HOST_AUTH_METHOD"));
         if (!trusts && !environment.containsKey("POSTGRES_PASSWORD")) {
-            throw new IllegalStateException("the image needs POSTGRES_PASSWORD, or POSTGRES_HOST_AUTH_METHOD=trust");
+            throw new IllegalStateException("the image requires POSTGRES_PASSWORD, or POSTGRES_HOST_AUTH_METHOD=trust");
         }
         return new DatabaseSetup.Credentials(environment.getOrDefault("POSTGRES_USER", Postmaster.ADMIN),
                 trusts ? "" : environment.get("POSTGRES_PASSWORD"));

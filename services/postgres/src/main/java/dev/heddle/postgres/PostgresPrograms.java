@@ -44,7 +44,8 @@ record PostgresPrograms(Path directory, int majorVersion) {
         if (!chosen.isEmpty()) {
             return Stream.of(Path.of(chosen), Path.of(chosen, "bin")).flatMap(PostgresPrograms::in).findFirst()
                     .orElseThrow(
-                            () -> HookError.wrong(VARIABLE, "is '" + chosen + "', which has no PostgreSQL " + OLDEST
+                            () -> HookError.wrong(VARIABLE, "is '" + chosen + "', which does not contain PostgreSQL "
+                                    + OLDEST
                                     + " or newer; set it to the directory containing postgres, initdb and psql"));
         }
         return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)).map(Path::of)

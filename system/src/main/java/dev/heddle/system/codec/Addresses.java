@@ -15,7 +15,7 @@ public record Addresses(List<Class<?>> types, Client nobody) {
     public static final Addresses NONE = new Addresses(List.of(), new Client() {
         @Override
         public <R> R address(Class<R> type) {
-            throw new IllegalArgumentException("a reply address needs Akka or Pekko on the classpath");
+            throw new IllegalArgumentException("a reply address requires Akka or Pekko on the classpath");
         }
     });
 

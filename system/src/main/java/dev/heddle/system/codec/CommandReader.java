@@ -145,9 +145,9 @@ final class CommandReader {
             int field = key == part ? i : shape.names.indexOf(key.word());
             if (field < 0 || field >= values.length) {
                 throw key.error(name + " has no field " + (key == part ? i + 1 : "'" + key.word() + "'")
-                        + " (its fields: " + String.join(", ", shape.names) + ")");
+                        + " (known fields: " + String.join(", ", shape.names) + ")");
             } else if (!missing.remove(shape.names.get(field))) {
-                throw key.error("'" + shape.names.get(field) + "' of " + name + " is given twice");
+                throw key.error("'" + shape.names.get(field) + "' of " + name + " is specified twice");
             }
             values[field] = read(part, shape.types.get(field));
         }

@@ -101,7 +101,7 @@ record Expression(int column, Expression key, boolean quoted, String word, List<
             StringBuilder escaped = new StringBuilder();
             while (!skip("\"")) {
                 if (at == text.length()) {
-                    throw string.error("the string has no closing quote");
+                    throw string.error("unterminated string");
                 }
                 if (skip("\\\"")) {
                     escaped.append('"');

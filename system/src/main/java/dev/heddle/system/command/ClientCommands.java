@@ -71,7 +71,7 @@ public final class ClientCommands {
     public void probe(BiFunction<RandomSource, Client, ?> command) {
         requireOneSource(commands == null);
         if (probe != null) {
-            throw new IllegalArgumentException("repliesAgain is called twice; a scenario can have only one probe");
+            throw new IllegalArgumentException("repliesAgain may be called only once per scenario");
         }
         probe = command;
     }

@@ -184,7 +184,7 @@ public final class Definition {
 
     private int rounds() {
         if (spec.rounds != null && spec.rounds > 1 && spec.asynchronous) {
-            throw new IllegalArgumentException("rounds need simulated time; remove rounds(…) or asynchronous()");
+            throw new IllegalArgumentException("rounds require simulated time; remove rounds(…) or asynchronous()");
         }
         boolean startsSlowly = specs.stream().filter(ScenarioSpec::isServer).map(ScenarioSpec::settingsOf)
                 .anyMatch(server -> server.service == null && server.client == null);

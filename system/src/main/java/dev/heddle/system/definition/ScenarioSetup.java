@@ -50,7 +50,7 @@ public final class ScenarioSetup implements Setup {
     public int nodes(int least) {
         if (nodes < least) {
             throw new IllegalArgumentException(
-                    "the scenario needs at least " + Quantity.of(least, "node") + ", not " + nodes);
+                    "the scenario needs at least " + Quantity.of(least, "node") + ", but got " + nodes);
         }
         return nodes;
     }

@@ -21,8 +21,8 @@ final class ProcessHealth {
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_QUOTED = 200;
 
-    private static final String BLOCKS_FOREVER = "its main method blocks forever, and nothing confirms that it started"
-            + " correctly; check where it blocks, or add a client or a property";
+    private static final String BLOCKS_FOREVER = "its main method blocks forever, and no check confirms that it"
+            + " started correctly; check where it blocks, or add a client or a property";
 
     private final ProcessHost host;
     private final Definition scenario;
@@ -160,8 +160,8 @@ final class ProcessHealth {
     private Optional<String> lostException() {
         return FutureCalls.lostIn(host.process()).filter(thrown -> !isObserved())
                 .map(thrown -> "it threw " + StableText.of((Object) thrown) + " in a future that was never read, and"
-                        + " nothing confirms that it started correctly; handle that exception, or add a client or a"
-                        + " property");
+                        + " no check confirms that it started correctly;"
+                        + " handle that exception, or add a client or a property");
     }
 
     private boolean isObserved() {
@@ -192,7 +192,7 @@ final class ProcessHealth {
         }
         return trouble == null || trouble.afterFault || isObserved() ? Optional.empty()
                 : Optional.of("it " + trouble.words
-                        + " before any fault was injected, and nothing confirms that it started correctly; fix that"
+                        + " before any fault was injected, and no check confirms that it started correctly; fix that"
                         + " error, or add a client or a property");
     }
 

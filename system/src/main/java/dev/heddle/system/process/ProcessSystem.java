@@ -50,7 +50,7 @@ public final class ProcessSystem extends ScenarioSystem {
     public ProcessSystem(DefinedScenario scenario, World world, List<NodeVersions> installations) {
         super(scenario, world);
         if (!world.simulated() || world.udp()) {
-            throw HookError.wrong("the scenario", "has processes, which need simulated time and the"
+            throw HookError.wrong("the scenario", "uses processes, which require simulated time and the"
                     + " fifo network; remove --timing and --network");
         }
         hosts = new ProcessHost[world.size()];

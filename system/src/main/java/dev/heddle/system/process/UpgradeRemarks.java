@@ -11,7 +11,7 @@ record UpgradeRemarks(World world, Definition scenario) {
     private static final String NOT_BEGUN = "no node was upgraded, so the new version never ran";
     private static final String NOT_COMPLETED =
             "no upgrade reached all nodes (an upgraded node did not rejoin, or runsFor is too short)";
-    private static final String NO_COMMAND = "no command was sent while both versions ran";
+    private static final String NO_COMMAND = "no command was sent while both versions were running";
     private static final String ONLY_LOGGED =
             "messages that the other version cannot deserialize (real remoting only logs and drops them)";
 

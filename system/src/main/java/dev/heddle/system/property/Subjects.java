@@ -44,7 +44,7 @@ final class Subjects {
         if (before == null || any && !before) {
             seen.put(subject, any);
             cluster.remark(new Remark(any ? Remark.Topic.SEEN : Remark.Topic.SOUGHT, property,
-                    property + " never saw " + subject.noun + " of type "
+                    property + " never observed " + subject.noun + " of type "
                             + subject.type.getName().replaceAll(".*\\.", "").replace('$', '.')));
         }
         return any || !absenceCounts ? found : new Absent<>(subject);

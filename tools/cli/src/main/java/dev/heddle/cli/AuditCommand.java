@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
 /** {@code heddle audit}: repeats executions in different environments and compares them. */
 @Command(
         name = "audit",
-        description = "Repeat executions with new actor systems and in other JVMs (other hash codes, iteration orders,"
-                + " locales, time zones, compilers), and report the first difference. Runs "
+        description = "Repeat executions with new actor systems and in separate JVMs (with different hash codes,"
+                + " iteration orders, locales, time zones, compilers), and report the first difference. Runs "
                 + AuditCommand.DEFAULT_EXECUTIONS + " executions by default.")
 final class AuditCommand extends Subcommand {
     static final int DEFAULT_EXECUTIONS = 20;
@@ -42,7 +42,7 @@ final class AuditCommand extends Subcommand {
     @Option(
             names = "--record",
             paramLabel = "FILE",
-            description = "Only record the executions to a file.")
+            description = "Record the executions to a file without comparing them.")
     private Path record;
 
     private int executions;

@@ -55,7 +55,8 @@ final class DebugCommand extends Subcommand {
     public Integer call() {
         if (output().json()) {
             throw new UsageException(
-                    "debug is interactive and has no --json; use 'replay --json' for the result of a schedule");
+                    "debug is interactive and does not support --json;"
+                            + " use 'replay --json' for the result of a schedule");
         }
         Schedule schedule = configuration.schedule(subject, environment().catalog().names(), settings());
         Header asked = schedule == null

@@ -58,7 +58,8 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
     /** Reports a call to {@code System.exit} that was not intercepted, such as a reflective call. */
     void exited(Throwable caller) {
         rejected(new UncontrolledBehavior(
-                "the application called System.exit", "remove the call: Heddle runs in the same process", caller));
+                "the application called System.exit",
+                        "remove the call, because it would also terminate Heddle", caller));
     }
 
     /** Reports an unexpected error, which is a bug in Heddle unless the scenario's own code threw it. */

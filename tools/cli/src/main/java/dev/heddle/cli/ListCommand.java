@@ -76,8 +76,8 @@ final class ListCommand extends Subcommand {
     @Override
     public Integer call() {
         if (targets.isEmpty() && !classPath.paths().isEmpty()) {
-            throw new UsageException("--classpath needs the class name of a scenario, as in"
-                    + " list com.example.MyScenario --classpath my.jar");
+            throw new UsageException("--classpath requires a scenario class name, for example: list"
+                    + " com.example.MyScenario --classpath my.jar");
         }
         List<Entry> entries = (targets.isEmpty() ? environment().catalog().names() : targets)
                 .stream().map(this::entry).toList();

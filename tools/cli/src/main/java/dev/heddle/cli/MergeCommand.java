@@ -55,7 +55,7 @@ final class MergeCommand extends Subcommand {
         List<Path> files =
                 directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct().toList();
         if (files.isEmpty()) {
-            throw new UsageException("there are no results from 'fuzz --shard' or 'test' in " + directories.get(0)
+            throw new UsageException("found no results from 'fuzz --shard' or 'test' in " + directories.get(0)
                     + "; specify the directories that were passed to --out, or target/heddle/test of each module");
         }
         MergedResults merged = MergedResults.read(files);

@@ -41,13 +41,13 @@ final class ReplayCommand extends Subcommand {
     @Mixin
     private ClassPathOption classPath;
 
-    @Option(names = "--lenient", description = "Skip events that are not possible.")
+    @Option(names = "--lenient", description = "Skip events that cannot be replayed.")
     private boolean lenient;
 
     @Option(
             names = "--times",
             paramLabel = "N",
-            description = "Replay N times in one JVM; all must agree (default: 1).")
+            description = "Replay N times in one JVM; the results must match (default: 1).")
     private int times = 1;
 
     @Option(names = "--trace", paramLabel = "FILE", description = "Write an explanation and all steps to a file.")
@@ -81,7 +81,7 @@ final class ReplayCommand extends Subcommand {
             TextFile.check("--trace", trace, files.get(0));
         }
         if (trace != null && files.size() > 1) {
-            throw new UsageException("--trace takes one schedule, but there are " + files.size());
+            throw new UsageException("--trace takes one schedule, but got " + files.size());
         }
         List<ReplayVerdict> verdicts = new ArrayList<>();
         for (String file : files) {

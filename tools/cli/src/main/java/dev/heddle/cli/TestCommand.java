@@ -64,7 +64,8 @@ final class TestCommand extends Subcommand {
     @Option(names = "--selected", hidden = true, description = "A file with the tests selected by a build tool.")
     private Path selected;
 
-    @Option(names = "--without-class", hidden = true, description = "A selected test without a class.")
+    @Option(names = "--without-class", hidden = true,
+            description = "The name of a selected test that does not belong to a class.")
     private String withoutClass;
 
     private Caveats caveats;
@@ -198,7 +199,7 @@ final class TestCommand extends Subcommand {
         for (String test : classes.stream().flatMap(selection -> selection.tests().stream()).toList()) {
             if (verdicts.stream().map(TestVerdict::test).noneMatch(name -> name.equals(TestProgress.FIXTURE)
                     || name.equals(test) || TestSelection.method(name).equals(test))) {
-                throw new UsageException("there is no test '" + test + "' in " + classes.stream()
+                throw new UsageException("cannot find test '" + test + "' in " + classes.stream()
                         .filter(selection -> selection.tests().contains(test)).findFirst().orElseThrow().className()
                         + "; run the class without #METHOD and with --json to see the names of its tests");
             }

@@ -25,10 +25,10 @@ final class TextFile {
                 throw new UsageException(option + ": '" + name + "' is a directory; specify a file, such as "
                         + Path.of(name).resolve("FILE"));
             } else if (Path.of(name).normalize().equals(Path.of(schedule).normalize())) {
-                throw new UsageException(option + " would replace the schedule '" + name + "'; specify another file");
+                throw new UsageException(option + " would overwrite the schedule '" + name + "'; specify another file");
             }
         } catch (InvalidPathException e) {
-            throw new UsageException(option + ": '" + name + "' is not a path", e);
+            throw new UsageException(option + ": '" + name + "' is not a valid path", e);
         }
     }
 

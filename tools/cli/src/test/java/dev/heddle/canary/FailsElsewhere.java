@@ -1,6 +1,6 @@
 package dev.heddle.canary;
 
-/** Cannot be created in the other JVMs of an audit. */
+/** Cannot be created in the forked JVMs of an audit. */
 public final class FailsElsewhere extends Canary {
     public FailsElsewhere() {
         super(() -> "hello");

@@ -78,7 +78,7 @@ class DebugCommandTest {
         assertTrue(heddle("", "debug", schedule.toString(), "--at", "14").out().contains("after step 14 of 16"));
         CliRun refused = heddle("", "debug", schedule.toString(), "--at", "99");
         assertEquals(ExitCode.USAGE, refused.exit());
-        assertEquals("heddle: there is no step 99; the last one is 16\n", refused.err());
+        assertEquals("heddle: step 99 is out of range; the last step is 16\n", refused.err());
     }
 
     @Test
@@ -99,7 +99,7 @@ class DebugCommandTest {
                 "--timing", "asynchronous",
                 "--classpath", "target/test-classes");
         assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
-        assertTrue(run.err().contains("step 4 was different in a second run"), run.err());
+        assertTrue(run.err().contains("step 4 differed when it was rerun"), run.err());
     }
 
     @Test
@@ -128,6 +128,6 @@ class DebugCommandTest {
     @Test
     void missingScheduleIsRejected() {
         CliRun run = toy("", "debug", "nosuch.schedule");
-        assertEquals("heddle: there is no file 'nosuch.schedule'\n", run.err());
+        assertEquals("heddle: cannot find file 'nosuch.schedule'\n", run.err());
     }
 }

@@ -55,13 +55,13 @@ class InitCommandTest {
 
     @Test
     void exactlyOneMainClassMustBeMeant() throws IOException {
-        assertRefused(null, "there is no pom.xml");
+        assertRefused(null, "cannot find pom.xml");
         write("build.sbt", "lazy val web = (project in file(\"shop-web\"))");
         Files.createDirectories(project.resolve("src/main/resources/directory.java"));
         assertRefused(null, "no top-level Java or Scala class");
         write("src/main/scala/A.scala", "package shop\nobject A extends App");
         write("shop-web/src/main/scala/B.scala", "package shop\nobject B extends App");
-        assertRefused(null, "there are several main classes: shop.A, shop.B");
+        assertRefused(null, "found several main classes: shop.A, shop.B");
         assertRefused("C", "unknown main class 'C'");
         assertEquals("sbt web/compile", FirstScenario.of(project, "B").commands().get(0));
     }

@@ -85,7 +85,7 @@ class MergeCommandTest {
     void shardsOfDifferentSearchesAreRefused() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
         run("shards", "fuzz", "toy", "--seed", "8", "--executions", "10", "--shard", "2/2");
-        assertRefused("--seed is '7' here and '8' in another one");
+        assertRefused("--seed is '7' here and '8' in another process");
     }
 
     @Test
@@ -109,12 +109,12 @@ class MergeCommandTest {
     @Test
     void invalidInputIsRejected() throws IOException {
         Path shards = Files.createDirectories(directory.resolve("shards"));
-        assertRefused("there are no results from 'fuzz --shard' or 'test' in " + shards);
+        assertRefused("found no results from 'fuzz --shard' or 'test' in " + shards);
         Files.writeString(shards.resolve("result-1-of-2.json"), "part\tx");
-        assertRefused("result-1-of-2.json is damaged, or was not written by Heddle");
+        assertRefused("result-1-of-2.json is corrupt, or was not written by Heddle");
         assertTrue(CliRun.toy("fuzz", "toy", "--seed", "1", "--shard", "3/2").err()
-                .contains("must be of the form K/N"));
-        assertTrue(CliRun.toy("fuzz", "toy", "--shard", "1/2").err().contains("--shard needs --seed"));
+                .contains("expected K/N"));
+        assertTrue(CliRun.toy("fuzz", "toy", "--shard", "1/2").err().contains("--shard requires --seed"));
         assertTrue(CliRun.toy("fuzz", "toy", "--shard", "1/2", "--join", "localhost").err()
                 .contains("--join and --shard cannot be combined"));
     }
@@ -133,7 +133,7 @@ class MergeCommandTest {
         String[] merge = {"merge", shards.toString(), "--out", directory.resolve("merged").toString()};
         String loaded = "seed 1: dev.heddle.cases.Logins";
         assertTrue(CliRun.withTestClasses(merge).toString().contains(loaded));
-        assertTrue(CliRun.distribution(merge).err().contains("give 'merge' the same --classpath"));
+        assertTrue(CliRun.distribution(merge).err().contains("run 'merge' with the same --classpath"));
     }
 
     @Test
@@ -192,7 +192,8 @@ class MergeCommandTest {
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
         Files.writeString(part, "{\"version\":3,\"outcome\":{}}");
-        assertRefused(part + " has format version 3, but this Heddle reads version 2; use the same version");
+        assertRefused(part + " has format version 3, but this release of Heddle requires version 2;"
+                + " use the same version");
         assertEquals(1, merge().err().lines().count());
     }
 
@@ -222,6 +223,6 @@ class MergeCommandTest {
 
         assertEquals(1, (long) ((Map<?, ?>) json.get("found")).get("execution") % 2);
         assertTrue(file("shards", "minimized.schedule").contains("violation: fair-share"));
-        assertRefused("there are no results from");
+        assertRefused("found no results from");
     }
 }

@@ -95,8 +95,9 @@ class ReportCommandTest {
     void badInputIsOneLine() throws IOException {
         String file = greedy().toString();
         for (Map.Entry<List<String>, String> bad : Map.of(
-                List.of("report", directory.resolve("none.schedule").toString()), "there is no file",
-                List.of("report", file, "-o", directory + "/./greedy.schedule"), "--output would replace the schedule",
+                List.of("report", directory.resolve("none.schedule").toString()), "cannot find file",
+                List.of("report", file, "-o", directory + "/./greedy.schedule"),
+                "--output would overwrite the schedule",
                 List.of("report", file, "-o", ""), "--output is empty",
                 List.of("report", schedule("empty.schedule", HEAD + "\n").toString()), "the schedule has no events",
                 List.of("report", schedule("n9.schedule", HEAD + "\nboot n9\n").toString()),

@@ -105,7 +105,7 @@ public class TestCommandTest {
 
     @Test
     void aSelectionThatRunsNothingIsRefused() {
-        Map.of("OwnFuturs", "did you mean", "OwnFutures#rasy", "there is no test 'rasy'", "Nothing*", "no tests were")
+        Map.of("OwnFuturs", "did you mean", "OwnFutures#rasy", "cannot find test 'rasy'", "Nothing*", "no tests were")
                 .forEach((name, message) -> {
                     CliRun run = test(name);
                     assertEquals(ExitCode.USAGE, run.exit(), name);

@@ -96,8 +96,8 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
         task.doFirst(running -> {
             int java = ((Test) running).getJavaLauncher().get().getMetadata().getLanguageVersion().asInt();
             if (java < OLDEST_JAVA) {
-                throw new GradleException("Heddle needs Java " + OLDEST_JAVA + " or newer, but the tests run on Java "
-                        + java + "; set the javaLauncher of heddleTest");
+                throw new GradleException("Heddle requires Java " + OLDEST_JAVA
+                        + " or newer, but the tests run on Java " + java + "; set the javaLauncher of heddleTest");
             }
         });
     }

@@ -85,7 +85,7 @@ record InheritedSettings(Test from, Test to) {
             own.getExcludeTags().addAll(junit4.getExcludeCategories());
         } else {
             to.doFirst(running -> {
-                throw new GradleException("heddleTest needs useJUnitPlatform() or useJUnit() in the test task;"
+                throw new GradleException("heddleTest requires useJUnitPlatform() or useJUnit() in the test task;"
                         + " for TestNG, use the heddle test command");
             });
         }

@@ -69,7 +69,8 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
     private static void requireResults(List<File> directories) {
         if (results(directories).isEmpty()) {
             throw new GradleException(
-                    "no test ran in Heddle; see the errors above, or run heddleTest in a project that has tests");
+                    "Heddle did not run any tests;"
+                            + " see the errors above, or run heddleTest in a project that has tests");
         }
     }
 

@@ -55,7 +55,7 @@ final class Handshake implements MemberSocketInterceptor {
      */
     Handshake(String secret, Consumer<String> notes) {
         if (secret == null || secret.length() < MIN_SECRET_LENGTH) {
-            throw new UsageException("--join needs a shared secret of at least " + MIN_SECRET_LENGTH + " characters;"
+            throw new UsageException("--join requires a shared secret of at least " + MIN_SECRET_LENGTH + " characters;"
                     + " set " + Joining.SECRET + " to the same random string for all processes, such as the output of"
                     + " 'openssl rand -hex 16'");
         }

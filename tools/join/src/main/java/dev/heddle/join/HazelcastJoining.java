@@ -39,7 +39,8 @@ public final class HazelcastJoining implements Joining {
         Handshake handshake = new Handshake(System.getenv(SECRET), notes);
         String[] own = address.split(":", 2);
         if (kubernetes && own[0].startsWith("127.")) {
-            throw new UsageException("--join kubernetes needs --bind with the pod's address, as in --bind $(POD_IP)");
+            throw new UsageException(
+                    "--join kubernetes requires --bind with the pod's address, as in --bind $(POD_IP)");
         }
         checkAddress(own[0]);
         Config config = config();
@@ -112,7 +113,7 @@ public final class HazelcastJoining implements Joining {
 
     private static int port(String text) {
         if (!text.matches("[0-9]{1,5}") || Integer.parseInt(text) > 65535) {
-            throw new UsageException("--bind: '" + text + "' is not a port; specify a number up to 65535");
+            throw new UsageException("--bind: '" + text + "' is not a valid port; specify a number up to 65535");
         }
         return Integer.parseInt(text);
     }
@@ -124,7 +125,7 @@ public final class HazelcastJoining implements Joining {
             if (NetworkInterface.networkInterfaces()
                     .flatMap(NetworkInterface::inetAddresses)
                     .noneMatch(own -> own.getHostAddress().matches(pattern))) {
-                throw new UsageException("--bind: this machine has no address " + address);
+                throw new UsageException("--bind: no network interface has the address " + address);
             }
         } catch (SocketException e) {
             throw new UsageException("--bind: cannot determine this machine's addresses: " + e.getMessage(), e);
@@ -137,7 +138,7 @@ public final class HazelcastJoining implements Joining {
         try {
             InetAddress address = InetAddress.getByName(name);
             if (own.startsWith("127.") && !address.isLoopbackAddress()) {
-                throw new UsageException("--join " + host + " needs --bind with an address that other machines can"
+                throw new UsageException("--join " + host + " requires --bind with an address that other machines can"
                         + " reach, as in --bind 10.0.0.7 or --bind '10.0.0.*'");
             }
             return address.getHostAddress() + host.substring(name.length());
@@ -150,7 +151,8 @@ public final class HazelcastJoining implements Joining {
         try {
             return InetAddress.getLocalHost();
         } catch (UnknownHostException e) {
-            throw new UsageException("--join kubernetes: this machine has no address: " + e.getMessage(), e);
+            throw new UsageException(
+                    "--join kubernetes: cannot determine this machine's address: " + e.getMessage(), e);
         }
     }
 
@@ -160,7 +162,7 @@ public final class HazelcastJoining implements Joining {
         int dot = pod.indexOf('.');
         if (dot < 0 || !pod.contains(".svc")) {
             throw new UsageException("--join kubernetes: the pod '" + pod + "' is not part of a headless service; set"
-                    + " 'subdomain' in its manifest to the name of one");
+                    + " 'subdomain' in its manifest to the service's name");
         }
         return pod.substring(dot + 1);
     }

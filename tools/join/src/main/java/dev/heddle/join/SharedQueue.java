@@ -116,8 +116,8 @@ final class SharedQueue implements ExecutionQueue {
         long needed = state.nanos() > options.timeNanos() ? state.bound() : options.executions();
         long finished = members.finished();
         return finished >= needed ? Optional.empty()
-                : Optional.of("the joined processes finished only " + Quantity.of(finished, "execution")
-                        + ", which is less than the budget; run the search again");
+                : Optional.of("the participating processes finished only " + Quantity.of(finished, "execution")
+                        + ", fewer than requested; run the search again");
     }
 
     /** Returns the kinds of failure that this process found. */

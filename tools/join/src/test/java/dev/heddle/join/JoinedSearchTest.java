@@ -191,7 +191,7 @@ class JoinedSearchTest {
     void otherSettingsAreRefused() {
         join("1");
         UsageException refused = assertThrows(UsageException.class, () -> join("2"));
-        assertTrue(refused.getMessage().contains("--seed is '2' here and '1' in another one"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("--seed is '2' here and '1' in another process"), refused::getMessage);
     }
 
     /** Simulates a crash of all processes that held the state. */
@@ -277,10 +277,10 @@ class JoinedSearchTest {
     @Test
     void unusableAddressesAreRefused() {
         assertRefused("no-such-host.invalid", "127.0.0.1", "unknown host 'no-such-host.invalid'");
-        assertRefused("192.0.2.1", "127.0.0.1", "needs --bind");
-        assertRefused("kubernetes", "127.0.0.1", "needs --bind");
-        assertRefused("localhost", "127.0.0.1:x", "'x' is not a port");
-        assertRefused("localhost", "192.0.2.1", "this machine has no address 192.0.2.1");
+        assertRefused("192.0.2.1", "127.0.0.1", "requires --bind");
+        assertRefused("kubernetes", "127.0.0.1", "requires --bind");
+        assertRefused("localhost", "127.0.0.1:x", "'x' is not a valid port");
+        assertRefused("localhost", "192.0.2.1", "no network interface has the address 192.0.2.1");
         join();
         int taken = ports.get(0);
         assertRefused("localhost:" + taken, "127.0.0.1:" + taken, "port " + taken + " is in use on 127.0.0.1");

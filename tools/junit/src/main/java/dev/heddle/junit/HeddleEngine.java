@@ -180,11 +180,10 @@ public final class HeddleEngine implements TestEngine {
                 } else if (!excused) {
                     listener.executionStarted(method);
                     listener.executionFinished(method, TestExecutionResult.failed(new IllegalStateException(
-                            "the test '" + method.getDisplayName()
-                                    + "' has no result in Heddle; if you selected it"
-                                    + " alone, select its whole class")));
+                            "the test '" + method.getDisplayName() + "' reported no result under Heddle;"
+                                    + " if you selected only this test, select its whole class instead")));
                 } else {
-                    listener.executionSkipped(method, "it has no result in Heddle");
+                    listener.executionSkipped(method, "the test reported no result under Heddle");
                 }
             }
             left.forEach(verdict -> reportNew(type, verdict, listener));

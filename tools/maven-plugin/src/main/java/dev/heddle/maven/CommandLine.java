@@ -92,7 +92,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
                 if (text.isBlank()) {
                     messages.forEach(log);
                     throw new IOException("Heddle's JVM exited with code " + exit + " and printed nothing to"
-                            + " standard output; see the lines above");
+                            + " standard output; see the log above");
                 }
                 ResultJson json = ResultJson.parse(text);
                 unreported(messages, json.text("message")).forEach(log);

@@ -123,7 +123,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     private Optional<ResultJson> run(TestRunner runner, Path directory, int remaining)
             throws IOException, MojoExecutionException {
         long startNanos = WallClock.nanos();
-        getLog().info("asking " + runner.name() + " for its tests and their settings, without running them");
+        getLog().info("discovering the tests and settings of " + runner.name() + " (dry run)");
         Path temporary = Files.createTempDirectory(Files.createDirectories(base().resolve(out())), "probe-");
         try {
             TestLaunch launch = runner.probe(session(), lifecycle, plugins, temporary).orElse(null);

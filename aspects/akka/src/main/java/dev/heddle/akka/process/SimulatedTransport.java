@@ -369,7 +369,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     public Address localAddressForRemote(Address remote) {
         if (!remote.protocol().equals(wire.address().protocol())) {
             // Akka turns the exception into an empty actor reference, as it does for its own transports.
-            throw new IllegalArgumentException("wrong protocol of " + remote + ", expected "
+            throw new IllegalArgumentException("wrong protocol in " + remote + ", expected "
                     + wire.address().protocol());
         }
         return own;

@@ -135,7 +135,7 @@ public final class TestHost extends RemotingHost {
 
     @Override
     protected Reply reply(Object message, boolean error) {
-        throw new IllegalStateException("tests have no clients");
+        throw new IllegalStateException("simulated clients are not available in existing tests");
     }
 
     /** Returns a snapshot only if the execution is recorded. Taking the snapshot must not affect the tests. */

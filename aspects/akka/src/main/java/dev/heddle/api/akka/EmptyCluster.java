@@ -58,8 +58,8 @@ final class EmptyCluster {
     private static Config parse(String text) {
         Config config = ConfigFactory.parseString(text, ConfigParseOptions.defaults().setIncluder(new NoIncludes()));
         if (!config.isResolved()) {
-            throw new IllegalArgumentException("the option 'config' has a substitution, but a schedule must not read"
-                    + " variables; inline the value instead");
+            throw new IllegalArgumentException("the option 'config' contains a substitution, but a schedule must not"
+                    + " read variables; inline the value instead");
         }
         config.entrySet().stream().map(Map.Entry::getKey).sorted()
                 .filter(path -> !path.startsWith(AKKA + ".")

@@ -172,14 +172,14 @@ class CommandTextTest {
         assertInvalid("column 11: unknown class 'x' (known commands: Place, Cancel, Mode); "
                 + "a string needs double quotes", "Any[value=x]");
         assertInvalid("column 1: Place needs a value for note", "Place[item=2]");
-        assertInvalid("column 15: Place has no field 'nte' (its fields: item, note)", "Place[item=2, nte=\"x\"]");
-        assertInvalid("column 15: Place has no field 3 (its fields: item, note)", "Place[2, \"x\", 4]");
-        assertInvalid("column 10: 'item' of Place is given twice", "Place[2, item=3]");
+        assertInvalid("column 15: Place has no field 'nte' (known fields: item, note)", "Place[item=2, nte=\"x\"]");
+        assertInvalid("column 15: Place has no field 3 (known fields: item, note)", "Place[2, \"x\", 4]");
+        assertInvalid("column 10: 'item' of Place is specified twice", "Place[2, item=3]");
         assertInvalid("column 12: expected Integer, but found x", "Place[item=x, \"x\"]");
         assertInvalid("column 7: expected Integer, but found null", "Place[null, \"x\"]");
         assertInvalid("column 10: expected a string in double quotes, but found x", "Place[2, x]");
         assertInvalid("column 1: Place rejected its arguments: item must not be negative", "Place[-1, \"x\"]");
-        assertInvalid("column 10: the string has no closing quote", "Place[2, \"x]");
+        assertInvalid("column 10: unterminated string", "Place[2, \"x]");
         assertInvalid("column 13: expected ',' or ']'", "Place[2, \"x\"");
         assertInvalid("column 14: expected the end of the command, but found 'y'", "Place[2, \"\"] y");
         assertInvalid("column 10: a backslash must be followed by n, t, \\ or uXXXX; write \\\\ for a backslash",

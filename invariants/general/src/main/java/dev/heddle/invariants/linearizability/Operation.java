@@ -19,8 +19,8 @@ record Operation(String client, String command, int invokedAt, int repliedAt, Re
     Operation {
         Objects.requireNonNull(command, "command");
         if (repliedAt <= invokedAt || (repliedAt == PENDING) != (reply == null)) {
-            throw new IllegalArgumentException("an operation must be answered after its invocation: " + client + " "
-                    + command + " from " + invokedAt + " to " + repliedAt + " answered " + reply);
+            throw new IllegalArgumentException("a reply must follow its invocation: " + client + " invoked " + command
+                    + " at " + invokedAt + " and received " + reply + " at " + repliedAt);
         }
     }
 

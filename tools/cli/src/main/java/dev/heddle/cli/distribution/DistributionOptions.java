@@ -72,7 +72,7 @@ public final class DistributionOptions {
         } else if (shard || !hosts.isEmpty()) {
             if (!values.has(Settings.SEED)) {
                 throw new UsageException(
-                        option + " needs --seed, so that all processes run the same search; add --seed N");
+                        option + " requires --seed, so that all processes run the same search; add --seed N");
             } else if (values.get(Settings.WRITE_ACCEPTED)) {
                 throw new UsageException(option + " and --write-accepted cannot be combined; remove one");
             }

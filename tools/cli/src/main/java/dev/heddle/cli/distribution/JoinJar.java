@@ -24,7 +24,7 @@ final class JoinJar {
     private static Joining beside() {
         Path jar = Launch.classPath().get(0).resolveSibling(NAME);
         if (!Files.exists(jar)) {
-            throw new UsageException("--join needs " + NAME + " next to " + jar.resolveSibling("heddle.jar")
+            throw new UsageException("--join requires " + NAME + " next to " + jar.resolveSibling("heddle.jar")
                     + "; 'mvn package -pl tools/join -am' builds both");
         }
         try {

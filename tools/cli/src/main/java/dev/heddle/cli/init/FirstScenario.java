@@ -84,7 +84,7 @@ public record FirstScenario(Map<Path, String> files, List<String> commands) {
         if (named.isEmpty()) {
             throw new UsageException("unknown main class '" + wanted + "' (known classes: " + names(all) + ")");
         } else if (named.size() > 1) {
-            throw new UsageException("there are several main classes: " + names(named)
+            throw new UsageException("found several main classes: " + names(named)
                     + "; run init in the directory of"
                     + " one module, or specify a class: " + Launch.commandLine(List.of("init", named.get(0).name())));
         }

@@ -34,7 +34,7 @@ record ProjectBuild(Path project, BuildTool tool) {
     static ProjectBuild in(Path project) {
         BuildTool tool = BuildTool.in(project);
         if (tool == BuildTool.OTHER) {
-            throw new UsageException("there is no pom.xml, build.gradle or build.sbt in " + project.toAbsolutePath()
+            throw new UsageException("cannot find pom.xml, build.gradle or build.sbt in " + project.toAbsolutePath()
                     + "; run init in the root directory of your project");
         }
         return new ProjectBuild(project, tool);

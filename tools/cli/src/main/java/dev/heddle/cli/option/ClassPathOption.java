@@ -32,12 +32,12 @@ public final class ClassPathOption {
                 List<Path> entries = TargetClassPath.parseClassPath(part);
                 TargetClassPath.requireUsable(entries, "classpath");
                 if (entries.isEmpty()) {
-                    throw new UsageException("--classpath: there is no jar in '" + part
+                    throw new UsageException("--classpath: no jars found in '" + part
                             + "'; specify the jars and directories for your scenario and its libraries");
                 }
                 paths.addAll(entries);
             } catch (InvalidPathException e) {
-                throw new UsageException("--classpath: '" + part + "' is not a path", e);
+                throw new UsageException("--classpath: '" + part + "' is not a valid path", e);
             } catch (LoadingException e) {
                 throw new UsageException(e.getMessage(), e);
             }

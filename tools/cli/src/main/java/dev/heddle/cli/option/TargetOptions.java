@@ -47,8 +47,8 @@ public final class TargetOptions {
         if (config == null) {
             return header;
         } else if (!target.equals("cluster")) {
-            throw new UsageException(CONFIG + " is for the target 'cluster'; a scenario finds its application.conf on"
-                    + " the classpath");
+            throw new UsageException(CONFIG + " applies only to the target 'cluster';"
+                    + " a scenario loads its application.conf from the classpath");
         }
         ClusterSettings settings = ClusterSettings.read(config, classPath.hasPekko());
         notCovered = settings.notCovered();

@@ -131,8 +131,8 @@ public record ReplayVerdict(
         lines.addAll(result.otherServers());
         if (result.outcome() instanceof Outcome.Diverged d) {
             lines.addAll(new DivergenceReport(source, d.divergence()).lines());
-            lines.add("  if the schedule was edited, that is the likely cause: events depend on the earlier events that"
-                    + " cause them");
+            lines.add("  if the schedule was edited, that is the likely cause: an event cannot occur without the"
+                    + " earlier events that trigger it");
             lines.add("    undo the edit, replace the event with a pending one, or skip impossible events with"
                     + " --lenient");
             lines.addAll(suspects("other possible causes"));
@@ -176,6 +176,6 @@ public record ReplayVerdict(
                 "    the target's code, options or seeded bugs have changed since the recording",
                 "    state that outlives an execution: an object that the scenario method created, a file",
                 "    a machine-specific value: the locale, an environment variable",
-                "  'audit' with this schedule shows the first difference");
+                "  run 'audit' on this schedule to see the first difference");
     }
 }

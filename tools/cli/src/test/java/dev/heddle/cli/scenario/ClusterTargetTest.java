@@ -131,9 +131,9 @@ class ClusterTargetTest {
         CliRun missing = distribution("fuzz", "cluster", "--config", "missing.conf");
         assertTrue(missing.err().contains("cannot read missing.conf: no such file"), missing.err());
         CliRun ofRaft = distribution("fuzz", "raft", "--config", config.toString());
-        assertTrue(ofRaft.err().contains("--config is for the target 'cluster'"), ofRaft.err());
+        assertTrue(ofRaft.err().contains("--config applies only to the target 'cluster'"), ofRaft.err());
         CliRun asynchronous = distribution("fuzz", "cluster", "--timing", "asynchronous");
-        assertTrue(asynchronous.err().contains("which need simulated time"), asynchronous.err());
+        assertTrue(asynchronous.err().contains("which require simulated time"), asynchronous.err());
     }
 
     @ParameterizedTest

@@ -96,11 +96,11 @@ class EarnedPassTest {
             readBack              | 10 | acknowledged-commands-survive violated
             changedLater          |  0 | no violation
             changedWithoutCopy    |  2 | which the application later modified and cannot be copied
-            wrongClass            |  2 | polite never saw a reply of type Tills.Refusal
-            guardedWrongClass     |  2 | polite never saw an actor of type Tills.Refusal
-            guardedInTheEnd       |  2 | polite never saw an actor of type Tills.Refusal
+            wrongClass            |  2 | polite never observed a reply of type Tills.Refusal
+            guardedWrongClass     |  2 | polite never observed an actor of type Tills.Refusal
+            guardedInTheEnd       |  2 | polite never observed an actor of type Tills.Refusal
             absence               |  0 | no violation
-            absenceWithoutAnswers |  2 | no-refusal never saw a reply
+            absenceWithoutAnswers |  2 | no-refusal never observed a reply
             unhandled             |  2 | the application handled none of
             blocked               |  2 | the application handled none of
             withoutAnswers        |  0 | no violation
@@ -108,7 +108,7 @@ class EarnedPassTest {
             hangsAfterTheDamage   |  2 | was in a handler most of the time
             livelock              |  2 | rests is undecided in
             needsACrash           |  2 | state-survives-restart was never checked
-            rareSituation         |  0 | the situation busy never occurred
+            rareSituation         |  0 | the 'sometimes' condition busy never held
             ownKeys               |  0 | no violation
             """)
     void propertiesSeeTheRealAnswersAndMustBeDecided(String scenario, int exit, String words) {

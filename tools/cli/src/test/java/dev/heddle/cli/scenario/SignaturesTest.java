@@ -49,8 +49,8 @@ class SignaturesTest {
     @Test
     void aSituationThatNeverOccurredIsNamed() {
         String text = fuzz("situations", "").toString();
-        assertTrue(text.contains("the situation refused never occurred"), text);
-        assertFalse(text.contains("the situation answered"), text);
+        assertTrue(text.contains("the 'sometimes' condition refused never held"), text);
+        assertFalse(text.contains("the 'sometimes' condition answered"), text);
     }
 
     @Test

@@ -147,7 +147,7 @@ class SilentMistakesTest {
     @Test
     void aPassSaysWhatItHasNotCovered() throws IOException {
         Map<?, ?> result = (Map<?, ?>) CliRun.json(fuzz("noSubject", ExitCode.OK, " --json"));
-        assertEquals(List.of("childless never saw an actor of type SilentMistakes.PerRequest"),
+        assertEquals(List.of("childless never observed an actor of type SilentMistakes.PerRequest"),
                 result.get("notCovered"));
         Path page = Path.of((String) result.get("search"));
         expect(Files.readString(page), "handler <b>SilentMistakes.Desk.fallAsleep(ReceiveTimeout)</b>",
