@@ -59,7 +59,7 @@ public final class EventParser {
         int wanted = Integer.parseInt(number);
         if (wanted < 1 || wanted > pending().size()) {
             throw new DebuggerException("there is no pending item " + number
-                    + "; 'pending' lists them");
+                    + "; use 'pending' to list them");
         }
         return pending().get(wanted - 1);
     }
@@ -78,7 +78,7 @@ public final class EventParser {
             return chosen.get(0);
         }
         throw new DebuggerException(chosen.isEmpty()
-                ? "no pending item matches '" + pattern + "'; 'pending' lists them"
+                ? "no pending item matches '" + pattern + "'; use 'pending' to list them"
                 : "'" + pattern + "' matches " + chosen.size() + " pending items; use a number: "
                         + listed(chosen));
     }

@@ -82,7 +82,7 @@ final class TimedDebugStrategy implements DebugStrategy {
                 script.add(new TimelineEntry(happened.get(i).scheduled(), i + 1));
             }
         }
-        replay.skipped().forEach(place -> script.add(new TimelineEntry(events.get(place - 1), TimelineEntry.SKIPPED)));
+        replay.skipped().forEach(n -> script.add(new TimelineEntry(events.get(n - 1), TimelineEntry.SKIPPED)));
         int reached = replay.reached();
         boolean ended = reached > 0 && At.plain(events.get(reached - 1)) instanceof End;
         if (ended) {

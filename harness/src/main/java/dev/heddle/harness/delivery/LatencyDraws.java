@@ -45,7 +45,7 @@ final class LatencyDraws {
         double range;
         /** The time of the last message, and the number of messages sent at that time. */
         long lastNanos;
-        int place;
+        int position;
         /** The additional latency of the next message. */
         long delayNanos;
     }
@@ -171,9 +171,9 @@ final class LatencyDraws {
      */
     private long draw(Link link) {
         long now = context.nowNanos();
-        link.place = now == link.lastNanos ? link.place + 1 : 0;
+        link.position = now == link.lastNanos ? link.position + 1 : 0;
         link.lastNanos = now;
-        return Mix64.mix(Mix64.mix(link.seed, now) + link.place);
+        return Mix64.mix(Mix64.mix(link.seed, now) + link.position);
     }
 
     /** Returns a latency in nanoseconds, rounded up to whole microseconds. High latencies are rare. */

@@ -39,7 +39,7 @@ public record NumberedExecution(long seed, long number) {
         Duration reaction = simulated ? preferences.reaction() : Duration.ZERO;
         Rng rng = rng();
         if (limits.rounds() == 1 || !simulated) {
-            return new Round(settings, new Round.Bounds(limits, reaction, settleMillis, preferences.settleShare()),
+            return new Round(settings, new Round.Bounds(limits, reaction, settleMillis, preferences.recoveryShare()),
                     profile(0), rng);
         }
         int statedMillis = reaction.isZero() ? settleMillis : (int) reaction.toMillis();

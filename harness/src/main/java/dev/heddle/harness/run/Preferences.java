@@ -13,13 +13,13 @@ import java.util.Map;
  * @param commands the maximum number of client commands per execution; -1 draws a number for each execution
  * @param weights the weights by move name; all others are drawn
  * @param maxClockSkew the maximum offset of a node's clocks
- * @param settleShare the fraction of executions with a recovery phase, if the target supports it
+ * @param recoveryShare the fraction of executions with a recovery phase, if the target supports it
  * @param limits the length of an execution
  * @param reaction the simulated time that the target takes to react to a fault, such as the timeout of its failure
  *     detector; zero if it reacts to messages only
  */
 public record Preferences(
-        Timing timing, int commands, Map<String, Double> weights, Duration maxClockSkew, double settleShare,
+        Timing timing, int commands, Map<String, Double> weights, Duration maxClockSkew, double recoveryShare,
         Limits limits, Duration reaction) {
     /**
      * The default fraction of executions with a recovery phase. It is low because that phase can dominate the run time.
@@ -36,9 +36,9 @@ public record Preferences(
             throw new IllegalArgumentException(
                     "the maximum clock skew must be between 0 and 1 day, was " + maxClockSkew);
         }
-        if (!(settleShare > 0 && settleShare <= 1)) {
+        if (!(recoveryShare > 0 && recoveryShare <= 1)) {
             throw new IllegalArgumentException("the fraction of executions with a recovery phase must be above 0 and"
-                    + " at most 1, was " + settleShare);
+                    + " at most 1, was " + recoveryShare);
         }
         weights = Map.copyOf(weights);
         weights.forEach((move, weight) -> {

@@ -45,7 +45,7 @@ public record ToyTarget(
     public ToyTarget withReaction(Duration reaction) {
         return new ToyTarget(nodes, bug, onStart, claimSuffix, new Preferences(
                 preferences.timing(), preferences.commands(), preferences.weights(), preferences.maxClockSkew(),
-                preferences.settleShare(), preferences.limits(), reaction), settleMillis);
+                preferences.recoveryShare(), preferences.limits(), reaction), settleMillis);
     }
 
     public ToyTarget withSettleMillis(int millis) {

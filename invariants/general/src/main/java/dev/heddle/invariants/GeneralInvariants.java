@@ -65,8 +65,8 @@ public final class GeneralInvariants {
     }
 
     /**
-     * Returns an invariant that is checked when the recovery phase of an execution is over. For scenarios that {@code
-     * settle}. Executions in which a client sent a command before all nodes were started are not checked.
+     * Returns an invariant that is checked when the recovery phase of an execution is over. For scenarios with {@code
+     * recoversWithin}. Executions in which a client sent a command before all nodes were started are not checked.
      *
      * @param broken returns the violation, or null if the property holds
      */

@@ -47,7 +47,7 @@ final class NoUncaughtException {
                         + (frame == null ? "" : " in " + frame)
                         + (isWithoutStack(origin) ? " (no stack trace)" : "")
                         + CauseChain.causes(reason, cause -> Text.line(StableText.of(cause))));
-        return new Violation(ID, List.of(node), className(origin) + place(origin, frame), detail)
+        return new Violation(ID, List.of(node), className(origin) + location(origin, frame), detail)
                 .showing(failure.actor(), StableText.of(thrown), StableText.of(reason), Objects.toString(frame, ""));
     }
 
@@ -65,7 +65,7 @@ final class NoUncaughtException {
                 : thrown.getClass().getName();
     }
 
-    private static String place(Throwable origin, String frame) {
+    private static String location(Throwable origin, String frame) {
         if (origin instanceof VirtualMachineError) {
             return "";
         } else if (isWithoutStack(origin)) {

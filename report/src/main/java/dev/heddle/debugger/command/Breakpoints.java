@@ -19,7 +19,7 @@ final class Breakpoints {
 
     void delete(int number) {
         if (stops.remove(number) == null) {
-            throw new DebuggerException("there is no breakpoint " + number + "; 'breaks' lists them");
+            throw new DebuggerException("there is no breakpoint " + number + "; use 'breaks' to list them");
         }
     }
 

@@ -91,7 +91,8 @@ public final class Interpreter {
             return starting.get(0);
         }
         throw new DebuggerException(starting.isEmpty()
-                ? "unknown command '" + word + "'" + Similarity.hint(word, words()) + "; 'help' lists them"
+                ? "unknown command '" + word + "'" + Similarity.hint(word, words())
+                        + "; use 'help' to list the commands"
                 : "ambiguous command '" + word + "': " + String.join(" or ", starting));
     }
 

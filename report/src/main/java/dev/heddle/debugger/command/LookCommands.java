@@ -34,7 +34,8 @@ final class LookCommands {
                         List.of(), this::state),
                 new DebuggerCommand(List.of("why", "y"), "why N | PATTERN | step [K]",
                         "show the steps that led to a pending item or to step K",
-                        List.of("N is a number from 'pending'. PATTERN is as in 'deliver'. K defaults to this step."),
+                        List.of("N and PATTERN select a pending item, as for 'deliver'. K defaults to the"
+                                + " current step."),
                         this::why),
                 new DebuggerCommand(List.of("list", "l"), "list [all]", "list the events around the current step",
                         List.of("'>' is the next event, '-' was skipped as impossible, '.' is after the end."),

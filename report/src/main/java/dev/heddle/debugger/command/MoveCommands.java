@@ -13,7 +13,7 @@ final class MoveCommands {
             "SPEC is a kind of message, timer or task (VoteReply), an event's line or first word (crash n2, crash),";
     private static final String STATES =
             "a field that changes (n1.term), a condition that becomes true (n1.role=Leader, n2.term>=2, n1.log~w7;"
-                    + " one of = != < <= > >= ~, where ~ is 'contains'), violation, or a simulated time (12.5s).";
+                    + " operators: = != < <= > >=, and ~ for 'contains'), violation, or a simulated time (12.5s).";
 
     private final DebugSession session;
     private final Presentation view;

@@ -149,7 +149,7 @@ final class StepEffects {
                 execution.event(step) instanceof Command || execution.step(step).node() == null
                         || execution.owner(step).endsWith(Sentences.JOURNAL)
                                 ? null : creation(note);
-            case WRITE -> !isWorthTelling(note, step) ? null
+            case WRITE -> !isRelevant(note, step) ? null
                     : written.contains(note.about()) ? note : with(note, Kind.LOG, note.clause());
             case READ -> note.about().startsWith(Note.TABLE)
                     || users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
@@ -193,7 +193,7 @@ final class StepEffects {
     }
 
     /** Returns false for a write that no other step sees, or that its actor's visible state already reflects. */
-    private boolean isWorthTelling(Note write, int step) {
+    private boolean isRelevant(Note write, int step) {
         NodeChange node = execution.step(step).node();
         boolean shown = node != null && node.node().equals(execution.owner(step)) && !node.after().fields().isEmpty();
         return !execution.has(step, Kind.CHANGE)

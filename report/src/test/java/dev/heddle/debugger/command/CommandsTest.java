@@ -140,7 +140,7 @@ class CommandsTest {
             save             | missing argument; usage: save FILE
             delete 3         | there is no breakpoint 3
             go 5 random      | expected 'go [N] [SEED]', but got '5 random'
-            foo              | unknown command 'foo'; 'help' lists them
+            foo              | unknown command 'foo'; use 'help' to list the commands
             state n0         | unknown node 'n0'
             list some        | expected list or list all
             quit now         | unexpected argument 'now'

@@ -62,7 +62,7 @@ public record ScenarioName(String type, String method) {
             replace.setAccessible(true);
             return (SerializedLambda) replace.invoke(scenario);
         } catch (ReflectiveOperationException | ClassCastException e) {
-            throw new UsageException("the scenario must be a method reference or a lambda, not a "
+            throw new UsageException("the scenario must be a method reference or a lambda, but is a "
                     + scenario.getClass().getName(), e);
         }
     }

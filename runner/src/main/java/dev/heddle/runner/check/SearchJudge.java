@@ -109,16 +109,16 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
      * Copies a schedule into the regression schedule directory, or returns the command that does so. Neither replaces
      * an existing file.
      */
-    private List<String> keeping(Path file, RegressionFile place) throws IOException {
-        if (place.kept()) {
-            return List.of("it is already a regression schedule: " + place.file());
+    private List<String> keeping(Path file, RegressionFile target) throws IOException {
+        if (target.kept()) {
+            return List.of("it is already a regression schedule: " + target.file());
         } else if (keep) {
             Files.createDirectories(regressions);
-            WholeFile.write(place.file(), Files.readAllBytes(file));
-            return List.of("saved as " + place.file() + ": commit it so that every build replays it");
+            WholeFile.write(target.file(), Files.readAllBytes(file));
+            return List.of("saved as " + target.file() + ": commit it so that every build replays it");
         }
         String directory = Files.isDirectory(regressions) ? "" : "mkdir -p " + regressions + " && ";
         return List.of("to replay it in every build, save it as a regression schedule:",
-                "  " + directory + "cp -i " + file + " " + place.file());
+                "  " + directory + "cp -i " + file + " " + target.file());
     }
 }

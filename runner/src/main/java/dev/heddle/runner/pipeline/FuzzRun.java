@@ -50,7 +50,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         new Pipeline(context.control()::stopRequested, context.listener()::note).run(failures, verified);
         boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
         SearchEvidence.Completeness completeness = new SearchEvidence.Completeness(
-                plan.distribution.isPart(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
+                plan.distribution.isShard(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
         return new FuzzResult(plan, search, failures, new SearchEvidence(
                 target.target(), target.target().invariants(target.invariants()), search.tally(), completeness));
     }

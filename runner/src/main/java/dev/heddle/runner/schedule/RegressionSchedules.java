@@ -39,7 +39,7 @@ public record RegressionSchedules(Path directory, Predicate<String> target) {
                     .map(line -> line.substring("target:".length()).strip())
                     .findFirst();
         } catch (IOException e) {
-            throw new UsageException(file + " cannot be read: " + e.getMessage(), e);
+            throw new UsageException("cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 

@@ -42,7 +42,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
         } catch (ScheduleException e) {
             throw new UsageException(e.getMessage(), e);
         } catch (IOException e) {
-            throw new UsageException("'" + name + "' cannot be read: " + FileErrors.words(e), e);
+            throw new UsageException("cannot read '" + name + "': " + FileErrors.words(e), e);
         } catch (InvalidPathException e) {
             throw new UsageException("'" + name + "' is not a valid path", e);
         }

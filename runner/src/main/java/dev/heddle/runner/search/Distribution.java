@@ -22,7 +22,7 @@ public interface Distribution {
             }
 
             @Override
-            public boolean isPart() {
+            public boolean isShard() {
                 return true;
             }
         };
@@ -50,7 +50,7 @@ public interface Distribution {
     }
 
     /** Returns true if {@link #total} covers only one shard of the search, because the shards are merged later. */
-    default boolean isPart() {
+    default boolean isShard() {
         return false;
     }
 }

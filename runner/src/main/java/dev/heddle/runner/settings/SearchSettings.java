@@ -153,7 +153,7 @@ public record SearchSettings(SettingValues values) {
                 values.find(Settings.MAX_DELIVERIES).orElse(0L), values.limit(Settings.SIMULATED_TIME), target, timing);
         if (values.find(Settings.ROUNDS).orElse(1) > 1 && !timing.simulated()) {
             throw new UsageException(values.spelling(Settings.ROUNDS)
-                    + " needs simulated time; remove it, or use the timing 'simulated'");
+                    + " requires simulated time; remove it, or use the timing 'simulated'");
         }
         return Settings.LIMITS.apply(values, limits);
     }

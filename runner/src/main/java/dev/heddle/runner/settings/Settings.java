@@ -101,11 +101,12 @@ public final class Settings {
 
     public static final Setting<Long> MAX_DELIVERIES = add("maxDeliveries", new Role(SCENARIOS, EXECUTION),
             number(1),
-            "The maximum number of deliveries in an execution. Overrides both of the scenario's limits.");
+            "The maximum number of deliveries in an execution. Overrides the scenario's delivery and time limits.");
 
     public static final Setting<Long> SIMULATED_TIME = add("simulatedTime", new Role(SCENARIOS, EXECUTION),
             DURATION,
-            "The simulated time of an execution before its recovery phase. Overrides both of the scenario's limits.");
+            "The simulated time of an execution before its recovery phase. Overrides the scenario's delivery and"
+                    + " time limits.");
 
     public static final Setting<Integer> ROUNDS = add("rounds", new Role(SCENARIOS, EXECUTION),
             number(1, Integer.MAX_VALUE),

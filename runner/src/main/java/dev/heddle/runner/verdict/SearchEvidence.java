@@ -132,7 +132,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         long undecided = count(Topic.UNDECIDED, property);
         // An execution that ends before its recovery phase cannot tell whether the property would have applied.
         long settled = statistics().count(ExecutionEnd.RECOVERY_PHASE) + statistics().count(ExecutionEnd.STUCK);
-        long unsettled = property.within() != null && target.preferences().settleShare() >= 1
+        long unsettled = property.within() != null && target.preferences().recoveryShare() >= 1
                 ? tally.executions() - Math.max(settled, decided)
                 : 0;
         if (undecided > 0 && undecided >= decided || isAtLeastHalf(unsettled)) {

@@ -49,8 +49,8 @@ public record PreloadedLibrary(Class<?> owner, String source) {
                     "cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl", "-pthread"));
             return Files.readAllBytes(library);
         } catch (IOException e) {
-            throw HookError.wrong("a real server", "needs a small library for Linux with glibc, which cc cannot compile"
-                    + " (" + e.getMessage() + "); install a C compiler: sudo apt-get install gcc libc6-dev");
+            throw HookError.wrong("a real server", "requires a native helper library (Linux with glibc), which failed"
+                    + " to compile (" + e.getMessage() + "); install a C compiler: sudo apt-get install gcc libc6-dev");
         }
     }
 

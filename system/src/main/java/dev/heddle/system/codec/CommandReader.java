@@ -130,7 +130,7 @@ final class CommandReader {
         try {
             return Values.collect(type, elements);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            throw text.error("a " + type.getSimpleName() + " cannot be built from these elements");
+            throw text.error("a " + type.getSimpleName() + " cannot be created from these elements");
         }
     }
 

@@ -177,7 +177,7 @@ public final class Definition {
         return new Preferences(spec.asynchronous ? Timing.ASYNCHRONOUS : Timing.SIMULATED,
                 requireNonNullElse(spec.maxCommands, hasClients() ? DEFAULT_SESSIONS : Preferences.DEFAULT.commands()),
                 weights, requireNonNullElse(spec.maxClockSkew, Preferences.DEFAULT.maxClockSkew()),
-                requireNonNullElse(spec.recoveryShare, live ? 1 : Preferences.DEFAULT.settleShare()),
+                requireNonNullElse(spec.recoveryShare, live ? 1 : Preferences.DEFAULT.recoveryShare()),
                 limits().withRounds(rounds()),
                 hasProcesses() ? CLUSTER_REACTION : Preferences.DEFAULT.reaction());
     }

@@ -15,12 +15,12 @@ public final class HttpParser {
 
     /** The bytes that are not yet part of a complete message, stored as one character each. */
     private final StringBuilder input = new StringBuilder();
-    private final boolean answersHead;
+    private final boolean headResponse;
     private boolean ended;
 
-    /** @param answersHead true for responses to {@code HEAD}, which announce a body but have none */
-    public HttpParser(boolean answersHead) {
-        this.answersHead = answersHead;
+    /** @param headResponse true for responses to {@code HEAD}, which announce a body but have none */
+    public HttpParser(boolean headResponse) {
+        this.headResponse = headResponse;
     }
 
     public void add(byte[] bytes) {
@@ -58,7 +58,7 @@ public final class HttpParser {
 
     /** Returns the position after the body, or -1 if the body is incomplete. */
     private int readBody(String firstLine, Map<String, String> headers, int start, StringBuilder body) {
-        if (answersHead || WITHOUT_BODY.matcher(firstLine).matches()) {
+        if (headResponse || WITHOUT_BODY.matcher(firstLine).matches()) {
             return start;
         } else if (headers.containsKey(HttpMessage.TRANSFER_ENCODING)) {
             return readChunks(start, body);

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 /** {@code heddle minimize}: minimizes a saved schedule. */
 @Command(name = "minimize", description = "Make a saved schedule as short as possible.")
 final class MinimizeCommand extends Subcommand {
-    @Parameters(paramLabel = "SCHEDULE", description = "The file to minimize. It is not changed.")
+    @Parameters(paramLabel = "SCHEDULE", description = "The schedule to minimize. The original file is not modified.")
     private String file;
 
     @Mixin

@@ -22,16 +22,16 @@ final class SuiteConclusion {
     /**
      * Prints and writes the summary, and returns the exit code.
      *
-     * @param isPart true for one shard of a run, which passes even if all its tests are skipped
+     * @param isShard true for one shard of a run, which passes even if all its tests are skipped
      * @param more adds further members to the JSON
      */
     static int print(
-            RunSummary suite, Output output, boolean interrupted, boolean isPart, UnaryOperator<Json> more) {
+            RunSummary suite, Output output, boolean interrupted, boolean isShard, UnaryOperator<Json> more) {
         Setting<?> accept = Settings.ACCEPT_UNSUPPORTED;
         String spelling = Launch.isInBuild() ? "-D" + accept.property() : accept.option();
-        Verdict verdict = interrupted ? Verdict.INTERRUPTED : Verdict.ofTests(suite.verdicts(), isPart, spelling);
+        Verdict verdict = interrupted ? Verdict.INTERRUPTED : Verdict.ofTests(suite.verdicts(), isShard, spelling);
         String summary = interrupted ? "interrupted; so far " + suite.summary()
-                : suite.verdicts().isEmpty() && isPart ? "there are no tests in this shard" : suite.summary();
+                : suite.verdicts().isEmpty() && isShard ? "there are no tests in this shard" : suite.summary();
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
         String reason = interrupted ? "" : verdict.reason();
         // In a build, the plugin prints the message from the JSON instead.

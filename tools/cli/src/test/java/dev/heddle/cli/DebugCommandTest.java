@@ -86,7 +86,7 @@ class DebugCommandTest {
         CliRun run = toy("boot\n\ndelver 1\nstate\n", "debug", "toy");
         assertEquals(ExitCode.USAGE, run.exit());
         assertEquals("heddle: line 3 ('delver 1'): unknown command 'delver'; did you mean deliver?;"
-                + " 'help' lists them\n", run.err());
+                + " use 'help' to list the commands\n", run.err());
         assertTrue(!run.out().contains("greeted=0 "), run.out());
         CliRun command = toy("boot\ncommand n1 dance\n", "debug", "toy");
         assertEquals(ExitCode.USAGE, command.exit());

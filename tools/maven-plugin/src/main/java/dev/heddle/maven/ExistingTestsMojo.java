@@ -154,7 +154,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         List<String> entries = new ArrayList<>(launch.classPath());
         Build build = project().getBuild();
         if (Stream.of(build.getOutputDirectory(), build.getTestOutputDirectory()).anyMatch(ModuleServices::isModule)) {
-            getLog().info("the modules run on the classpath, so tests of module names or encapsulation will fail");
+            getLog().info("Java modules are run on the classpath, so tests that check module names or"
+                    + " encapsulation will fail");
             entries.add(ModuleServices.write(entries, temporary.resolve("services")).toString());
         }
         return entries;

@@ -46,7 +46,7 @@ class ScenarioTest {
                 .eventually("slow", Duration.ofMinutes(3), states -> true)
                 .check(repliesToEachCommand(Duration.ofSeconds(30))));
         assertEquals(Duration.ofMinutes(3), scenario.recoveryPhase());
-        assertEquals(1, scenario.preferences().settleShare());
+        assertEquals(1, scenario.preferences().recoveryShare());
     }
 
     @Test
@@ -75,7 +75,7 @@ class ScenarioTest {
         Duration time = Duration.ofSeconds(1);
         for (Scenario scenario : List.of(empty().eventually("p", time, states -> true).recoversWithin(time, 0.25),
                 empty().recoversWithin(time, 0.25).eventually("p", time, states -> true))) {
-            assertEquals(0.25, define(scenario).preferences().settleShare());
+            assertEquals(0.25, define(scenario).preferences().recoveryShare());
         }
     }
 

@@ -147,7 +147,7 @@ final class LinearizationSearch<S> {
             if (entry.isPending()) {
                 guesses.set(entry.number());
             } else {
-                replied.set(entry.place());
+                replied.set(entry.position());
             }
             state = steps.after(state, entry.kind());
         }
@@ -159,7 +159,7 @@ final class LinearizationSearch<S> {
         return next.isPending()
                 ? new Frame<>(next, state, frame.state, with(frame.guesses, next.number()), frame.inARow + 1,
                         (BitSet) frame.replied.clone(), frame.due)
-                : new Frame<>(next, state, null, frame.guesses, 0, with(frame.replied, next.place()), frame.due);
+                : new Frame<>(next, state, null, frame.guesses, 0, with(frame.replied, next.position()), frame.due);
     }
 
     private static BitSet with(BitSet set, int number) {
@@ -212,7 +212,7 @@ final class LinearizationSearch<S> {
 
     private boolean mayCome(Frame<S> frame, Entry entry) {
         boolean isInOrder =
-                entry.isPending() ? frame.guesses.get(entry.number()) : frame.replied.get(entry.place());
+                entry.isPending() ? frame.guesses.get(entry.number()) : frame.replied.get(entry.position());
         return !isInOrder
                 && entry.operation().invokedAt() < history.replied().get(frame.due).operation().repliedAt();
     }

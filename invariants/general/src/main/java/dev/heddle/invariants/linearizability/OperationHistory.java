@@ -17,9 +17,9 @@ final class OperationHistory<S> {
      * An operation in a history.
      *
      * @param number identifies the operation within the history
-     * @param place the position among the answered operations, ordered by reply time
+     * @param position the position among the answered operations, ordered by reply time
      */
-    record Entry(int number, Operation operation, Kind kind, int place, boolean isRead) {
+    record Entry(int number, Operation operation, Kind kind, int position, boolean isRead) {
         boolean isPending() {
             return operation.isPending();
         }

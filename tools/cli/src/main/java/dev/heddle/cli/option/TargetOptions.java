@@ -27,7 +27,7 @@ public final class TargetOptions {
     @Option(
             names = CONFIG,
             paramLabel = "FILE",
-            description = "With the target 'cluster': test the cluster settings in this application.conf.")
+            description = "The application.conf whose cluster settings are tested (target 'cluster' only).")
     private File config;
 
     private List<String> notCovered = List.of();
