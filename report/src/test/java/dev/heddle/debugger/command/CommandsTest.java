@@ -142,7 +142,7 @@ class CommandsTest {
             go 5 random      | expected 'go [N] [SEED]', but got '5 random'
             foo              | unknown command 'foo'; use 'help' to list the commands
             state n0         | unknown node 'n0'
-            list some        | expected list or list all
+            list some        | expected 'list' or 'list all'
             quit now         | unexpected argument 'now'
             """)
     void errorsSuggestAFix(String line, String refusal) {

@@ -146,7 +146,7 @@ class MergeCommandTest {
 
         CliRun run = CliRun.distribution("merge", shards.toString(), "--out", directory.resolve("merged").toString());
         assertFalse(run.toString().contains("seed 1: dev.heddle.cases.Logins"), "the class was loaded: " + run);
-        assertTrue(run.err().contains("result-1-of-1.json is damaged"), run.err());
+        assertTrue(run.err().contains("result-1-of-1.json is corrupt"), run.err());
     }
 
     @ParameterizedTest
@@ -156,14 +156,14 @@ class MergeCommandTest {
         Path part = onlyPart();
         String list = "\"arguments\":[\"";
         Files.writeString(part, Files.readString(part).replace(list + "toy", list + arguments.replace(" ", "\",\"")));
-        assertRefused("result-1-of-1.json is damaged");
+        assertRefused("result-1-of-1.json is corrupt");
     }
 
     @Test
     void aMemberThatIsNullIsDamage() throws IOException {
         Path part = onlyPart();
         Files.writeString(part, Files.readString(part).replace("\"shard\":", "\"shard\":null,\"other\":"));
-        assertRefused("result-1-of-1.json is damaged");
+        assertRefused("result-1-of-1.json is corrupt");
     }
 
     @Test
@@ -185,7 +185,7 @@ class MergeCommandTest {
         Files.writeString(part, whole.replace("\"executions\":10", "\"executions\":9"));
         assertRefused("the results of 1/1 are missing or incomplete");
         Files.writeString(part, whole.substring(0, whole.indexOf("\"nanos\"")));
-        assertRefused("result-1-of-1.json is damaged");
+        assertRefused("result-1-of-1.json is corrupt");
     }
 
     @Test
