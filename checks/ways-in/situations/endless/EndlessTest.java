@@ -3,7 +3,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A test with so many schedules that it uses any time budget. */
+/** A test with so many schedules that it exhausts any time budget. */
 class EndlessTest {
     @Test
     void counts() throws InterruptedException {

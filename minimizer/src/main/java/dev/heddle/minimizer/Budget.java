@@ -1,14 +1,14 @@
 package dev.heddle.minimizer;
 
 /**
- * The work that was done since the last gain. It is measured in replays and steps, not in time, so that results do not
+ * The work done since the last improvement. It is measured in replays and steps, not in time, so that results do not
  * depend on the machine.
  */
 public final class Budget {
     private long replays;
     private long steps;
 
-    /** Charges one replay with the given number of steps. */
+    /** Records one replay with the given number of steps. */
     public void chargeReplay(long length) {
         replays++;
         chargeSteps(Math.min(length, Tuning.MAX_REPLAY_STEPS));

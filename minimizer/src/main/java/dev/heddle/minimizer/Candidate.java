@@ -7,7 +7,7 @@ import java.util.List;
 /** A schedule to be replayed leniently: events that are not possible are skipped. */
 public record Candidate(Schedule schedule, Matching matching) {
     public Candidate {
-        // A schedule in simulated time lists no deliveries, so all matchings are equivalent.
+        // A schedule in simulated time lists no deliveries, so all matching modes are equivalent.
         matching = schedule.header().timing().simulated() ? Matching.EQUAL : matching;
     }
 

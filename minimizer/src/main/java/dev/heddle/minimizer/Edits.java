@@ -12,15 +12,15 @@ public final class Edits {
     private Edits() {}
 
     /**
-     * Returns the events without those at some indices. A removed preemption takes the postponement of its resumption
-     * with it, and the later resumptions at its location are renumbered.
+     * Returns the events except those at the given indices. Removing a preemption also removes the delay of its resume
+     * step, and later resumptions at its location are renumbered.
      */
     public static List<Event> without(List<Event> events, IntPredicate removed) {
         List<Event> kept = IntStream.range(0, events.size()).filter(removed.negate()).mapToObj(events::get).toList();
         return Waits.renumbered(events, kept);
     }
 
-    /** Returns the events with the one at an index replaced. */
+    /** Returns a copy of the list with the event at the given index replaced. */
     public static List<Event> replacing(List<Event> events, int index, Event... replacements) {
         List<Event> changed = new ArrayList<>(events);
         changed.remove(index);

@@ -23,7 +23,7 @@ public record Execution(
         steps = List.copyOf(steps);
         recoveryPhaseEvents = List.copyOf(recoveryPhaseEvents);
         if (steps.size() != schedule.events().size()) {
-            throw new IllegalArgumentException(Quantity.of(steps.size(), "step") + " for "
+            throw new IllegalArgumentException("expected one step per event, but got " + steps.size() + " for "
                     + Quantity.of(schedule.events().size(), "event"));
         }
     }

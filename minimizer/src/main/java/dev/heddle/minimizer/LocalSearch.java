@@ -17,18 +17,18 @@ import java.util.stream.Stream;
 
 /**
  * The minimizer's loop, for scenarios and tests alike: an iterated local search. It reduces an execution until no
- * candidate is smaller. Then it walks through random variants with the same violation, while that gains.
+ * candidate is smaller. It then tries random variants with the same violation until they stop improving.
  *
  * <p>It runs on one thread, and counts steps instead of time, so its result depends only on its input.
  */
 public final class LocalSearch {
     private final Experiment experiment;
-    /** The original violation. One without a stack trace matches any location, so matching is not transitive. */
+    /** The original violation. Matching is not transitive, since a missing stack trace matches any location. */
     private final Violation original;
     private final MinimizerOptions options;
     private final BooleanSupplier cancelled;
     private final Budget budget = new Budget();
-    /** The candidates since the last gain that did not reproduce the violation. */
+    /** The candidates tried since the last improvement that did not reproduce the violation. */
     private final Set<Candidate> rejected = new HashSet<>();
     private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
     private volatile Execution best;
@@ -75,8 +75,8 @@ public final class LocalSearch {
     }
 
     /**
-     * Runs a new random execution, and reduces it if it has the same violation. Every other one has a smaller cluster:
-     * removing a node changes the quorums, so reductions rarely achieve it.
+     * Runs a new random execution, and reduces it if it has the same violation. Every second execution uses a smaller
+     * cluster: removing a node changes the quorums, so reductions rarely achieve it.
      */
     private Execution restart(Header header, long number) {
         int fewer = Math.max(Tuning.MIN_CLUSTER, best.nodes().size() - (int) (number % 2));
@@ -152,10 +152,10 @@ public final class LocalSearch {
         return result;
     }
 
-    /** Returns true if further variants are worth trying. Their number grows with the cube of the length. */
+    /** Returns true if further variants are worth trying. The limit is cubic in the schedule length. */
     private boolean mayGain() {
         long length = best.events().size();
-        // Without deliveries to rearrange, mutations gain far less often.
+        // Without deliveries to rearrange, mutations are far less likely to shrink the schedule.
         long steps = best.simulated() ? Tuning.RETIMING_STEPS : Tuning.REDUCTION_STEPS / 2;
         return attemptsWithoutGain < options.effort() * Tuning.MUTATIONS * length * length * length
                 && budget.steps() < options.effort() * steps && !isOver();

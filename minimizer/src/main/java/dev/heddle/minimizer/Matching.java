@@ -16,6 +16,6 @@ public enum Matching {
      */
     IN_TURN;
 
-    /** The matchings that never add deliveries to a candidate. */
+    /** The matching modes that never add deliveries to a candidate. */
     public static final List<Matching> SELECTIVE = List.of(EQUAL, FIRST_OF_KIND, LAST_OF_KIND);
 }

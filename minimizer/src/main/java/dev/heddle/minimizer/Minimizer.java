@@ -82,10 +82,10 @@ public final class Minimizer {
         if (first == null && second == null) {
             throw UnreliableException.absent("the schedule shows no violation when it is replayed leniently");
         } else if (first == null || second == null) {
-            throw new UnreliableException("the schedule shows its violation only sometimes");
+            throw new UnreliableException("the schedule reproduces the violation only intermittently");
         } else if (!first.schedule().equals(second.schedule())
                 || !first.violation().sameSignature(second.violation())) {
-            throw new UnreliableException("the schedule runs differently in two replays");
+            throw new UnreliableException("two replays of the schedule produced different executions");
         }
         String recorded = schedule.header().violation();
         if (!recorded.isEmpty() && !first.violation().sameSignature(recorded)) {
@@ -108,7 +108,7 @@ public final class Minimizer {
     private void confirm(Execution result) {
         for (Execution again : replayTwice(result.schedule())) {
             if (again == null || !again.schedule().equals(result.schedule())) {
-                throw new UnreliableException("a shorter schedule showed the violation only once");
+                throw new UnreliableException("a shorter schedule reproduced the violation only once");
             }
         }
     }

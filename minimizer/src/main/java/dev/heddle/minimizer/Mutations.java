@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Random changes to an execution from which no event can be removed, after which it may shrink further. All choices are
- * uniform, so there are no probabilities to tune.
+ * Random changes that help the minimizer escape a local minimum, in which no single event can be removed. All choices
+ * are uniform, so there are no probabilities to tune.
  *
  * @param cluster the nodes of the largest cluster allowed
  * @param faults the kinds of fault that may be inserted
@@ -46,7 +46,7 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
                 coin() ? Matching.IN_TURN : coin() ? Matching.FIRST_OF_KIND : any(Matching.SELECTIVE));
     }
 
-    /** Removes an event with all that it causes, which would otherwise take later messages of the same kinds. */
+    /** Removes an event and its causal successors, which would otherwise match later messages of the same kind. */
     static List<Event> withoutEffects(Execution current, int index) {
         Set<Integer> removed = new HashSet<>(Set.of(index));
         for (int i = index + 1; i < current.steps().size(); i++) {
@@ -59,8 +59,8 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
     }
 
     /**
-     * Gives a range of events to other nodes: one node takes over from another, or two or three nodes swap roles. Two
-     * elections won by two nodes may become two elections won by the same node.
+     * Reassigns a range of events to other nodes: one node takes over from another, or two or three nodes swap roles.
+     * Two elections won by two nodes may become two elections won by the same node.
      */
     List<Event> reassigned(Execution current, int from) {
         boolean takeOver = coin();
@@ -92,13 +92,13 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
         return events;
     }
 
-    /** Returns the nodes, and one that was removed: the smallest cluster does not always have the shortest schedule. */
+    /** Returns the current nodes plus one removed node, because a larger cluster may allow a shorter schedule. */
     private List<String> allowedNodes(Execution current) {
         List<String> wider = cluster.stream().limit(current.nodes().size() + 1).toList();
         return wider.containsAll(current.nodes()) ? wider : current.nodes();
     }
 
-    /** Replaces the deliveries that only clear the way for a message with one reset of its connection. */
+    /** Replaces the deliveries that only drain the queue ahead of a message with a single connection reset. */
     List<Event> overtaking(Execution current, int index) {
         List<Event> events = new ArrayList<>(current.events());
         int cause = current.steps().get(index).cause();
@@ -116,7 +116,7 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
                 : null;
     }
 
-    /** Inserts events that could have happened, and possibly removes another one. */
+    /** Inserts events that could have happened, and possibly removes an existing event. */
     private List<Event> inserted(Execution current) {
         List<Event> events = new ArrayList<>(current.events());
         do {
@@ -143,12 +143,12 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
 
     /**
      * Removes some events, and gives the others new times, waits and latencies. A fault may have to hit a window of
-     * microseconds. Removing an earlier command moves that window, so reductions keep commands that only fill time.
+     * microseconds. Removing an earlier command moves that window, so reductions keep commands that only affect timing.
      */
     private Candidate retimed(Execution current) {
         List<Event> all = current.events();
         double share = rng.nextLogUniform(1.0 / all.size(), 1);
-        // Faults are rarely just filler.
+        // Unlike commands, faults are rarely needed only for their effect on timing.
         List<Event> kept = Edits.without(all,
                 i -> !isFixed(all.get(i)) && rng.chance(all.get(i).faultFree() ? share : share / all.size()));
         List<Event> events = Waits.map(kept, wait -> coin() ? wait : new Postpone(wait.step(), micros()));

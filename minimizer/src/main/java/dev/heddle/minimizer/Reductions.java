@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The reductions that remove events or make them milder. One list serves all kinds of schedule, because a reduction has
+ * The reductions that remove events or simplify them. One list serves all kinds of schedule, because a reduction has
  * no candidates if the events that it changes are absent.
  */
 final class Reductions {
@@ -59,12 +59,12 @@ final class Reductions {
         return Stream.of(-1, lastBefore(events, index, Settle.NextRound.class::isInstance)).distinct().flatMap(kept -> {
             long gap = events.get(index).atNanos() - (kept < 0 ? readyNanos : events.get(kept).atNanos());
             List<Event> left = Edits.without(events, i -> i > kept && i <= index);
-            // Whole seconds preserve the phase of most periodic timers. Only unchanged times preserve the latencies.
+            // Whole-second shifts keep most periodic timers in phase, but any shift changes the latencies.
             return Stream.of(Edits.shifted(left, kept + 1, gap % TimeUnit.SECONDS.toNanos(1) - gap), left);
         }).map(left -> Candidate.of(current, left));
     }
 
-    /** Removes all faults of a kind. They are spread over the schedule, so chunks would need many more replays. */
+    /** Removes all faults of a kind. They are scattered, so removing them in chunks would take many more replays. */
     static Stream<Candidate> kind(Execution current, int index) {
         List<Event> events = current.events();
         Event event = At.plain(events.get(index));
@@ -76,7 +76,7 @@ final class Reductions {
                 : Stream.empty();
     }
 
-    /** Removes one node or two: a violation with four nodes may be possible with two, but not with three. */
+    /** Removes one or two nodes: a violation with four nodes may be possible with two, but not with three. */
     static Stream<Candidate> nodes(Execution current) {
         List<String> names = current.nodes();
         List<Schedule> withoutOne = withoutEachNode(current.schedule(), names).toList();
@@ -87,7 +87,7 @@ final class Reductions {
                 .flatMap(smaller -> Matching.SELECTIVE.stream().map(matching -> new Candidate(smaller, matching)));
     }
 
-    /** Removes each node in turn, with its events. The last node takes over the name. */
+    /** Removes each node in turn, with its events. The last node is renamed to fill the gap. */
     private static Stream<Schedule> withoutEachNode(Schedule schedule, List<String> names) {
         int last = names.size() - 1;
         return IntStream.iterate(last, i -> i >= 0 && last > 0, i -> i - 1).mapToObj(names::get)
@@ -113,7 +113,7 @@ final class Reductions {
                         .flatMap(end -> removing(current, i -> i == index || i == end, Matching.SELECTIVE));
     }
 
-    /** Replaces an event with a {@linkplain Event#milderForms milder} one, which may need no repair. */
+    /** Replaces an event with a {@linkplain Event#milderForms less severe} form, which may need no recovery event. */
     static Stream<Candidate> milder(Execution current, int index) {
         List<Event> events = current.events();
         return events.get(index).milderForms().stream().sorted(Comparator.comparing(Event::line, Size::compareText))

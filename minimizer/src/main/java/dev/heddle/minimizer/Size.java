@@ -12,7 +12,7 @@ final class Size {
     static final Comparator<Execution> BY_COUNT =
             Comparator.comparingInt(Size::total).thenComparingInt(execution -> execution.schedule().externals());
 
-    /** The full ordering. Shorter and alphabetically earlier text favors round numbers and low names. */
+    /** The full ordering. Shorter and alphabetically earlier text favors round numbers and low-numbered nodes. */
     static final Comparator<Execution> ORDER = BY_COUNT
             .thenComparingInt(execution -> execution.nodes().size())
             .thenComparingInt(Size::distance)

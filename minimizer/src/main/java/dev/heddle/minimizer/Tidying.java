@@ -24,7 +24,7 @@ final class Tidying {
         return all;
     }
 
-    /** Names the nodes in the order of their first events, merges clients, and moves boots to the front. */
+    /** Renames the nodes in order of first appearance, merges clients, and moves boots to the front. */
     static Stream<Candidate> names(Execution current) {
         List<Event> events = current.events();
         Map<String, String> nodes = new HashMap<>();
@@ -41,7 +41,7 @@ final class Tidying {
                 .map(changed -> Candidate.of(current, changed, Matching.FIRST_OF_KIND));
     }
 
-    /** Moves the boots among the first events to the front, sorted by name. */
+    /** Moves early boot events to the front of the schedule, sorted by node name. */
     private static List<Event> bootsFirst(List<Event> events, int first) {
         List<Event> sorted = new ArrayList<>(events);
         sorted.subList(0, first).sort(Comparator.comparing((Event event) -> event instanceof Boot ? event.line() : null,

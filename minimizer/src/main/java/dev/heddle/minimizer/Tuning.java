@@ -6,13 +6,13 @@ public final class Tuning {
     public static final long START_STEPS = 1_500;
     /** The additional cost of starting servers, such as a database. */
     public static final long SERVER_START_STEPS = 60_000;
-    /** The highest cost of one replay, so that even a very long execution gets some replays. */
+    /** The cap on the cost of one replay, so that the budget allows several replays of a very long execution. */
     static final long MAX_REPLAY_STEPS = 100_000;
-    /** Minimization ends after this many steps without a gain. Mutation may use half of them. */
+    /** Minimization ends after this many steps without improvement. Mutation may use half of this budget. */
     static final long REDUCTION_STEPS = 2_000_000;
-    /** In simulated time, mutation ends after this many steps without a gain. */
+    /** In simulated time, mutation ends after this many steps without improvement. */
     static final long RETIMING_STEPS = 200_000;
-    /** Mutation also ends after this many attempts without a gain, times the cube of the number of events. */
+    /** The limit on mutation attempts without improvement, as a multiple of the cube of the event count. */
     static final double MUTATIONS = 0.5;
     /** A mutation may grow the schedule to this multiple of the smallest size, plus one event. */
     static final double MAX_GROWTH = 1.1;
@@ -20,7 +20,7 @@ public final class Tuning {
     static final double GROWTH_CHANCE = 0.3;
     /** The number of mutations for each replay that is spent on new executions. */
     static final int MUTATIONS_PER_RESTART = 3;
-    /** A gain removes at least the size divided by this number, rounded down. */
+    /** The schedule size is divided by this number, rounding down, to give the minimum improvement that counts. */
     static final int GAIN_DIVISOR = 20;
     /** The factor by which {@code heddle minimize} multiplies the limits. */
     public static final int THOROUGH_EFFORT = 10;

@@ -33,7 +33,7 @@ class MinimizerFailuresTest {
         UnreliableException e = assertThrows(
                 UnreliableException.class,
                 () -> minimizer(events -> runs.getAndIncrement() % 2 == 0 ? WANTED : null).run(first(3)));
-        assertTrue(e.getMessage().contains("only sometimes"), e.getMessage());
+        assertTrue(e.getMessage().contains("only intermittently"), e.getMessage());
     }
 
     @Test
@@ -44,7 +44,7 @@ class MinimizerFailuresTest {
                 () -> minimizer(
                         events -> new Violation("wanted", List.of(), "run " + runs.getAndIncrement(), ""))
                         .run(first(3)));
-        assertTrue(e.getMessage().contains("differently"), e.getMessage());
+        assertTrue(e.getMessage().contains("different executions"), e.getMessage());
     }
 
     @Test

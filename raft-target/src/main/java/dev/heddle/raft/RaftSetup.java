@@ -25,7 +25,7 @@ public record RaftSetup(String self, List<String> servers, List<String> members,
         members = List.copyOf(members);
         if (servers.size() > MAX_SERVERS) {
             throw new IllegalArgumentException(
-                    "a cluster has at most " + MAX_SERVERS + " servers, not " + servers.size());
+                    "a cluster can have at most " + MAX_SERVERS + " servers, but got " + servers.size());
         }
         if (Set.copyOf(servers).size() != servers.size()) {
             throw new IllegalArgumentException("duplicate server name in " + servers);
@@ -35,7 +35,7 @@ public record RaftSetup(String self, List<String> servers, List<String> members,
         }
         if (members.isEmpty() || !servers.containsAll(members)) {
             throw new IllegalArgumentException(
-                    "the members must be a non-empty subset of the servers " + servers + ", were " + members);
+                    "the members must be a non-empty subset of the servers " + servers + ", but got " + members);
         }
     }
 

@@ -55,7 +55,7 @@ public record RaftState(
         return extensions.leadership();
     }
 
-    /** Returns the server that clients should ask: the target of a leadership transfer, or else the known leader. */
+    /** Returns the server to redirect clients to: the target of a leadership transfer, or else the known leader. */
     public String leaderHint() {
         String next = leadership().transferTo();
         return next == null ? leader : next;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The decisions of the Raft algorithm, one method each. A method contains both the correct behaviour and the faulty
+ * The decision rules of the Raft algorithm, one per method. A method contains both the correct behaviour and the faulty
  * behaviour of each {@link Bug} that affects it. Section numbers refer to the extended Raft paper unless the thesis is
  * named.
  *

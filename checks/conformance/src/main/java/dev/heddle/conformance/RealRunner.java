@@ -34,7 +34,7 @@ final class RealRunner {
         this.minRuns = minRuns == 0 ? MIN_RUNS : minRuns;
     }
 
-    /** Runs a program many times. No outcome is required, because each depends on chance. */
+    /** Runs a program many times. No outcome is required, because outcomes are nondeterministic. */
     Judgement judge(ProgramMethod program) {
         OutcomeCounts counts = new OutcomeCounts();
         long startNanos = System.nanoTime();

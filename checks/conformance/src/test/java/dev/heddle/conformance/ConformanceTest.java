@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Heddle reaches every outcome that the real runtime has shown, and none that the real runtime forbids. */
+/** Checks that Heddle produces every outcome observed on a normal JVM, and no outcome that is impossible there. */
 class ConformanceTest {
     private static final HeddleRunner ON_AKKA = new HeddleRunner(AKKA, 0, false);
     private static final HeddleRunner ON_ARTERY = new HeddleRunner(AKKA, 1, true);
@@ -32,7 +32,7 @@ class ConformanceTest {
         return PEKKO.programs("patterns.").stream().map(program -> test(ON_PEKKO, program, false));
     }
 
-    /** Artery is the reference for Heddle's own transport, so the same programs must be right with both. */
+    /** Artery is the reference for Heddle's own transport, so the same programs must pass on both. */
     @TestFactory
     Stream<DynamicTest> remotePatternsOnArtery() {
         return AKKA.programs("patterns.RemoteActors").stream().map(program -> test(ON_ARTERY, program, false));

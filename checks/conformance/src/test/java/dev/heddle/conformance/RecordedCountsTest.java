@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The recorded counts belong to the present programs. Without counts, nothing would be required of Heddle. */
+/** Checks that the recorded counts match the current programs. They define the outcomes that Heddle must produce. */
 class RecordedCountsTest {
     private static final String FIX =
             "run checks/conformance/run real --record for the program, with and without --pekko";

@@ -17,7 +17,7 @@ record BugTable(List<BugRow> rows, List<String> quick) {
     private static final String QUICK = "quick";
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]*)}");
 
-    /** One search for a row. */
+    /** A single search for one row of the table. */
     record Attempt(BugRow row, int seed) {}
 
     /** @param kafka the path of heddle-kafka.jar in the checkout under test, for the variable {@code kafka} */

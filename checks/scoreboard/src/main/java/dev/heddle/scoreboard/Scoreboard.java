@@ -33,7 +33,7 @@ public final class Scoreboard {
         directory = root.resolve("checks/scoreboard");
     }
 
-    /** Runs the command. The first argument is the root of the repository, and the others are the user's. */
+    /** Runs the command. The first argument is the repository root; the rest are supplied by the user. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(
                 new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));

@@ -32,7 +32,7 @@ final class Causes implements StepListener {
         performed.add(new Performed(action, world.acted(), world.history().size()));
     }
 
-    /** Returns the executed events, without the first {@code chosen}. */
+    /** Returns the executed events, skipping the first {@code chosen} events. */
     List<Event> after(int chosen) {
         return performed.subList(chosen, performed.size()).stream().map(step -> step.action().toEvent()).toList();
     }

@@ -46,7 +46,7 @@ final class GuidedReplay implements Strategy {
         return null;
     }
 
-    /** Returns the other matchings that would have made the same choices. */
+    /** Returns the other matching modes that would have made the same choices. */
     List<Matching> equivalentMatchings() {
         boolean unambiguous = replacements == 0 || replacements == 1 && matching != Matching.EQUAL;
         return Matching.SELECTIVE.stream()

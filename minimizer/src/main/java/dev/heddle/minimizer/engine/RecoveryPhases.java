@@ -15,12 +15,12 @@ import java.util.Map;
 /**
  * A cache of the results of recovery phases (fault-free final phases), keyed by the preceding events.
  *
- * <p>After the same events, a deterministic target is in the same state, and a recovery phase leaves no choices. Many
+ * <p>After the same events, a deterministic target is in the same state, and a recovery phase is deterministic. Many
  * candidates differ only in events that are not possible, and a recovery phase is often a hundred times longer than the
  * rest.
  */
 final class RecoveryPhases {
-    /** The executions, with null for one without a violation. */
+    /** The cached executions. A null value means that there was no violation. */
     private final Map<Schedule, Execution> known = new HashMap<>();
     private int events;
     /** The events of the current execution up to its recovery phase, or null before that. */

@@ -159,7 +159,7 @@ class RecoveryPhasesTest {
     void confirmationDoesNotUseCachedResults() {
         UnreliableException first =
                 assertThrows(UnreliableException.class, () -> minimizer(time -> time == 1).run(RESET));
-        assertTrue(first.getMessage().contains("only sometimes"), first.getMessage());
+        assertTrue(first.getMessage().contains("only intermittently"), first.getMessage());
 
         recoveryPhases.set(0);
         minimizer(time -> true).run(RESET);

@@ -30,7 +30,7 @@ final class Needs {
 
     private Needs() {}
 
-    /** Returns a bug with the options it sets and the command-line options it needs. */
+    /** Describes a bug, including the scenario options that it enables and the command-line options it requires. */
     static TargetFactory.Bug seeded(Bug bug) {
         return seeded(bug.id(), bug.summary(), bug.needs());
     }

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * The effects of one step, held back until the step's state is durable; reused from step to step. Only the last
- * change to each timer counts.
+ * change to each timer takes effect.
  */
 public final class Outbox implements Effects {
 

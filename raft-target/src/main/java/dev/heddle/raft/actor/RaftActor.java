@@ -131,7 +131,7 @@ public final class RaftActor extends AbstractActorWithTimers {
         getSender().tell(reply, getSelf());
     }
 
-    /** Ends a step that may have appended an entry for a client. */
+    /** Completes a step that may have appended an entry for a client. */
     private void finishAppending(RaftState before, RaftState after) {
         if (after == before) {
             answer(new ClientReply.NotLeader(before.leaderHint()));

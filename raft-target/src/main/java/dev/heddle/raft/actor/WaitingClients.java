@@ -95,7 +95,7 @@ final class WaitingClients {
         return settled ? new ClientReply.Committed(index) : null;
     }
 
-    /** Replies to the client that holds the ticket. Queries the state machine if the request is a confirmed read. */
+    /** Replies to the client with the given ticket. Queries the state machine if the request is a confirmed read. */
     void answer(Outbox.Ticketed ticketed, RaftState state, AppliedState applied, ActorRef self) {
         if (ticketed.answer() instanceof Answer.Appended) {
             return;

@@ -66,7 +66,7 @@ public enum Bug {
     /** A deposed leader's uncommitted entries remain after the snapshot. Seen in openraft#559 and #753. */
     SNAPSHOT_KEEPS_CONFLICT("entries after a snapshot survive although the log conflicts with it",
             COMPACTION, FIVE_SERVERS),
-    /** A server that uses the snapshot's membership counts the wrong majority. Seen in openraft#1808. */
+    /** A server that uses the snapshot's membership computes the wrong quorum. Seen in openraft#1808. */
     SNAPSHOT_STALE_CONFIG("a snapshot carries the membership of the previous snapshot",
             COMPACTION, MEMBERSHIP_CHANGES),
     /** Index 0 precedes entry 1, not the first entry after a snapshot. Seen in RedisLabs/raft#49. */

@@ -12,7 +12,7 @@ public enum Need {
     LEASE,
     /** Servers replace applied entries with snapshots (§7). */
     COMPACTION,
-    /** Clients read (thesis §6.4) and retry their requests (thesis §6.3). */
+    /** Clients issue reads (thesis §6.4) and retry their requests (thesis §6.3). */
     READS_AND_RETRIES,
     /** Clients change the membership (§6). */
     MEMBERSHIP_CHANGES,

@@ -21,8 +21,8 @@ public record RaftFeatures(boolean preVote, boolean checkQuorum, boolean fastBac
 
     public RaftFeatures {
         if (compactEvery < 0 || snapshotChunk < 1) {
-            throw new IllegalArgumentException("compaction after " + compactEvery + " entries in chunks of "
-                    + snapshotChunk + ": the chunk size must be positive, and the entry count must not be negative");
+            throw new IllegalArgumentException("compactEvery must be non-negative and snapshotChunk must be positive,"
+                    + " but got compactEvery=" + compactEvery + ", snapshotChunk=" + snapshotChunk);
         }
     }
 

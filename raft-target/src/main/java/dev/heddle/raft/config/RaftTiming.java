@@ -16,7 +16,7 @@ public record RaftTiming(Duration electionMin, Duration electionMax, Duration he
     public RaftTiming {
         if (electionMin.isNegative() || electionMin.isZero() || electionMax.compareTo(electionMin) < 0) {
             throw new IllegalArgumentException(
-                    "election timeouts must be positive and in order: " + electionMin + " to " + electionMax);
+                    "election timeouts must satisfy 0 < min <= max, but got " + electionMin + " to " + electionMax);
         }
         if (heartbeat.isNegative() || heartbeat.isZero() || retry.isNegative() || retry.isZero()) {
             throw new IllegalArgumentException(

@@ -16,8 +16,8 @@ public record ClientCommand(String session, long sequence, String text) implemen
     public ClientCommand {
         Objects.requireNonNull(text, "text");
         if (session.isEmpty() ? sequence != 0 : sequence < 1) {
-            throw new IllegalArgumentException("the sequence number must be at least 1 in a session, and 0 without"
-                    + " one: '" + session + "' " + sequence);
+            throw new IllegalArgumentException("sequence number must be positive with a session and 0 otherwise,"
+                    + " but got session='" + session + "', sequence=" + sequence);
         }
     }
 

@@ -115,8 +115,8 @@ public final class Log {
      */
     public Entry entryAt(long index) {
         if (index <= baseIndex || index > lastIndex()) {
-            throw new IllegalStateException("no entry at index " + index + " in a log starting at "
-                    + (baseIndex + 1) + " whose last index is " + lastIndex());
+            throw new IllegalStateException("log index " + index + " is out of range ["
+                    + (baseIndex + 1) + ", " + lastIndex() + "]");
         }
         return slots.entries[slot(index)];
     }
@@ -154,7 +154,7 @@ public final class Log {
     /** Returns up to {@code limit} entries, starting at an index after {@link #baseIndex()}. */
     public Entries entriesFrom(long index, int limit) {
         if (index <= baseIndex) {
-            throw new IllegalStateException("entries are numbered from " + (baseIndex + 1) + ", not " + index);
+            throw new IllegalStateException("log index must be at least " + (baseIndex + 1) + ", was " + index);
         }
         if (index > lastIndex()) {
             return Entries.none();
@@ -191,8 +191,8 @@ public final class Log {
             return this;
         }
         if (index <= baseIndex) {
-            throw new IllegalStateException("cannot truncate a log starting at " + (baseIndex + 1)
-                    + " from index " + index);
+            throw new IllegalStateException("truncation index must be at least " + (baseIndex + 1)
+                    + ", was " + index);
         }
         if (index == 1) {
             return empty();

@@ -16,8 +16,8 @@ public record Snapshot(long lastIndex, long lastTerm, Membership membership, Str
         Objects.requireNonNull(membership, "membership");
         Objects.requireNonNull(data, "data");
         if (lastIndex < 1 || lastTerm < 1) {
-            throw new IllegalArgumentException("a snapshot must cover an entry, but ends at index " + lastIndex
-                    + " of term " + lastTerm);
+            throw new IllegalArgumentException("snapshot index and term must be positive, but got index " + lastIndex
+                    + " and term " + lastTerm);
         }
     }
 }

@@ -18,7 +18,7 @@ public final class Events {
     private final AtomicInteger added = new AtomicInteger();
     private int taken;
 
-    /** Adds an event, unless the queue has already received as many events as any program consumes. */
+    /** Adds an event, unless the queue has already received the maximum number that a program consumes. */
     public void add(Object event) {
         int index = added.getAndIncrement();
         if (index < CAPACITY) {

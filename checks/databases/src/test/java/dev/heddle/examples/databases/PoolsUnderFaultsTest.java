@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import reactor.core.publisher.Flux;
 
-/** Three clients of {@link Postgres} with their pools. Each repeats a failed insert, so no fault may stop it. */
+/** Tests three pooled {@link Postgres} clients. Each retries failed inserts, so it must survive every fault. */
 class PoolsUnderFaultsTest {
 
     private static final String URL = "postgresql://db:5432/shop?user=shop";

@@ -118,7 +118,7 @@ class PostgresJdbcTest {
             first.commit();
             assertFails("40001", second, "COMMIT");
 
-            // If only one transaction reads what the other writes, they have a serial order.
+            // If only one transaction reads what the other writes, they are serializable.
             assertEquals(0, run(second, ifEmpty.formatted("b")));
             run(first, "INSERT INTO names VALUES ('c')");
             first.commit();

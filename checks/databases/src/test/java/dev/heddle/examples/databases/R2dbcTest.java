@@ -74,7 +74,7 @@ class R2dbcTest {
                         .actorOf(Props.create(JdbcPluginTest.Word.class, JdbcPluginTest.Word::new)))));
     }
 
-    /** A journal that shows that it has started. */
+    /** A journal that signals when it has started. */
     public static final class ConnectingJournal extends InmemJournal {
         public ConnectingJournal() {
             times(append(connect()));

@@ -23,7 +23,7 @@ class KeepAliveRace {
         });
     }
 
-    /** Passes each request on as a POST, through the connection pool. */
+    /** Forwards each request as a POST, through the connection pool. */
     static void frontend(String[] arguments) {
         var system = ActorSystem.create("frontend",
                 ConfigFactory.parseString(arguments[0]).withFallback(ConfigFactory.load()));
@@ -38,7 +38,7 @@ class KeepAliveRace {
     static Scenario scenario(Setup setup) {
         boolean keeps = setup.bug("keeps-idle", "the pool keeps idle connections longer than the server does");
         var backend = Scenario.process("backend", KeepAliveRace::backend);
-        // Akka HTTP 10.2.4 does not know this setting yet; later releases do.
+        // Akka HTTP 10.2.4 does not support this setting; later releases do.
         var frontend = Scenario.process("frontend", KeepAliveRace::frontend,
                 keeps ? "" : "akka.http.host-connection-pool.keep-alive-timeout = 3s");
         return Scenario.processes(backend, frontend)

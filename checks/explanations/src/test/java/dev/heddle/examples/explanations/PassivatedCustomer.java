@@ -14,7 +14,7 @@ import dev.heddle.api.akka.Actors;
 import java.io.Serializable;
 import java.time.Duration;
 
-/** An entity whose PoisonPill overtakes the reply of the journal (thread 1209 of the Akka forum). */
+/** An entity whose PoisonPill overtakes the journal's reply (thread 1209 of the Akka forum). */
 class PassivatedCustomer {
     public record Order(String customer, int amount) implements Serializable {}
 

@@ -20,7 +20,7 @@ record KnownBug(String report, String scenario, String affected, String unaffect
     /** A version before the fixes in 2.6.15 and 2.6.17. */
     private static final String BEFORE_FIXES = "2.6.14";
 
-    /** Bugs that need a cluster. Each has a saved schedule in the {@code schedules} directory. */
+    /** Bugs that occur only in a cluster. Each has a saved schedule in the {@code schedules} directory. */
     static final List<KnownBug> OF_CLUSTERS = List.of(
             fixed("akka 28792", "MissingService"),
             fixed("akka 28856", "ForgottenShard"),

@@ -80,7 +80,7 @@ public final class KnownBugs {
         return search(bug.scenario(), bug.affected(), Map.of());
     }
 
-    /** Returns null if no version is without the bug. */
+    /** Returns null if all versions are affected. */
     Result inUnaffected(KnownBug bug) throws IOException {
         return bug.unaffected() == null ? null : search(bug.scenario(), bug.unaffected(), bug.remedy());
     }

@@ -59,7 +59,7 @@ class KnownBugsTest {
         assertInstanceOf(Outcome.Passed.class, SEARCH.replay(bug.scenario(), bug.unaffected()));
     }
 
-    /** These explanations take minutes, so the test runs only with {@code -Dtest.tier=nightly}. */
+    /** Explaining these failures takes minutes, so the test runs only with {@code -Dtest.tier=nightly}. */
     @ParameterizedTest
     @MethodSource("ofClusters")
     @Tag("nightly")

@@ -67,7 +67,7 @@ public final class PriceDesk extends AbstractBehavior<PriceDesk.Command> {
         return this;
     }
 
-    /** Asks for two products that are always in demand, and for one that is new. */
+    /** Looks up two frequently requested products and one new product. */
     private Behavior<Command> lookAround(Round round) {
         for (int product : new int[] {1, 2, round.number() + 2}) {
             lookUp(new Ask(product, getContext().getSystem().ignoreRef()));
@@ -80,7 +80,7 @@ public final class PriceDesk extends AbstractBehavior<PriceDesk.Command> {
 
     private Behavior<Command> answer(Found found) {
         if (found.failure() != null) {
-            throw new IllegalStateException("no price", found.failure());
+            throw new IllegalStateException("price lookup failed", found.failure());
         }
         wrongPrices += found.cents() == Prices.listed(found.ask().product()) ? 0 : 1;
         found.ask().replyTo().tell(new Price(found.ask().product(), found.cents()));

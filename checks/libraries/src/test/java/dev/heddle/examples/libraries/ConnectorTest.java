@@ -20,7 +20,7 @@ import org.apache.pekko.kafka.javadsl.Producer;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
 
-/** Pekko Connectors Kafka runs with its default client, whose producer asks native code for constants. */
+/** Pekko Connectors Kafka runs with its default client, whose producer reads constants from native code. */
 class ConnectorTest {
     private static final String ADDRESS = "kafka:9092";
 

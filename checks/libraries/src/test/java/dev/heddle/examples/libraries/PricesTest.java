@@ -4,7 +4,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.junit.HeddleTest;
 
-/** Each library starts anew in every execution, and does its work. */
+/** Checks that each library is reinitialized in every execution, and performs the expected operations. */
 class PricesTest {
     @HeddleTest(targetOptions = "library=caffeine", executions = 5)
     Scenario caffeineInAnActor(Setup setup) {

@@ -102,7 +102,7 @@ final class HttpClients {
         };
     }
 
-    /** The timeout of a request ends with the head of its response, so the whole call needs a limit of its own. */
+    /** The request timeout covers only the response headers, so the whole call needs a separate timeout. */
     private static Callable<String> jdk(Duration limit) {
         HttpClient client = HttpClient.newHttpClient();
         return () -> {

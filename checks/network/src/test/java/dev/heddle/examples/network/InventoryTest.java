@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Heddle's half of observations.txt. The script {@code run} checks the same rows on Linux. */
+/** Checks observations.txt under Heddle. The {@code run} script checks the same rows on Linux. */
 class InventoryTest {
     @AutoClose
     private static final SavedSchedules SCHEDULES = new SavedSchedules(InventoryTest.class);
@@ -39,7 +39,7 @@ class InventoryTest {
     void aProgramObservesTheSameAsOnLinux(Observation row) {
         Header header = Header.of(ProbeScenario.class.getName(), 3, 1).withTiming(Timing.SIMULATED)
                 .withTargetOptions(new TreeMap<>(Map.of("program", row.program())));
-        // The services accept clients from the second 1 on.
+        // The services accept clients after one second.
         Schedule schedule = new Schedule(header, Stream.of((row.events() + "; at 60s end").split("; "))
                 .filter(line -> !line.isEmpty()).map(line -> line.replace("at 0s", "at 1s"))
                 .map(Faults.VOCABULARY::parse).toList());

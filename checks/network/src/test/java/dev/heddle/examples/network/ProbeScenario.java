@@ -7,7 +7,7 @@ import dev.heddle.api.http.HttpService;
 import dev.heddle.api.http.ServiceRequest;
 import java.util.function.Function;
 
-/** One of the {@link Probes}, which begins at the second 2, and throws its observation. */
+/** A scenario that starts one of the {@link Probes} after two seconds, and throws its result as an exception. */
 final class ProbeScenario {
     private static final class Server implements Function<ServiceRequest, HttpReply> {
         private int effects;

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import jdk.net.ExtendedSocketOptions;
 
-/** Plain programs that say what they observe of the server {@code svc}. They know nothing of Heddle. */
+/** Programs that report the observed behavior of the server {@code svc}. They do not depend on Heddle. */
 final class Probes {
     private static final int PORT = 8080;
     private static final int TIMEOUT_MILLIS = 2_000;
@@ -57,7 +57,7 @@ final class Probes {
         return System.nanoTime() - sinceNanos > LATE_NANOS ? ", late" : "";
     }
 
-    /** Sends two requests over one connection, and then asks over another how many have taken effect. */
+    /** Sends two requests over one connection, then uses a second connection to query how many took effect. */
     static String fetch() throws Exception {
         List<String> seen = new ArrayList<>();
         try (Socket socket = connect()) {
@@ -91,7 +91,7 @@ final class Probes {
                 response.append(piece);
             }
         } catch (IOException e) {
-            // The JDK's words for a reset depend on its version, and on the call that meets it.
+            // The exception message for a reset depends on the JDK version and on which call fails.
             return e.getMessage().replaceFirst("Connection reset.*|Broken pipe", "reset") + " after "
                     + response.length() + " bytes";
         }
@@ -127,7 +127,7 @@ final class Probes {
         }
     }
 
-    /** Writes more than the buffers of both ends hold. */
+    /** Writes more data than the send and receive buffers can hold. */
     static String upload() throws Exception {
         int length = 16 << 20;
         try (Socket socket = connect()) {

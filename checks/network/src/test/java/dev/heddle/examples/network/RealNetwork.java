@@ -94,7 +94,7 @@ public final class RealNetwork {
         }
     }
 
-    /** Answers each query for an IPv4 address. A slow server ignores the first, so that the resolver repeats. */
+    /** Answers each query for an IPv4 address. A slow server ignores the first, so that the resolver retries. */
     private void serveNames() throws IOException {
         try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("127.0.0.1", 53))) {
             for (int queries = 0;; queries++) {

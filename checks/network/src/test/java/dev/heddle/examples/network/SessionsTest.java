@@ -31,7 +31,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clients that are code. */
+/** Tests for clients that are written as code. */
 class SessionsTest {
     private static final Duration RECOVERY = Duration.ofMinutes(1);
 

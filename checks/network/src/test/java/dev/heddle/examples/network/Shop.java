@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.UUID;
 import javax.net.ssl.SSLContext;
 
-/** A shop with logins, which serves TLS and calls a payment provider over TLS. It knows nothing of Heddle. */
+/** A shop with logins, which serves TLS and calls a payment provider over TLS. It does not depend on Heddle. */
 final class Shop {
     private final Map<String, String> states = new HashMap<>();
     private final Map<String, String> owners = new HashMap<>();
 
-    /** Takes the names of the seeded bugs. */
+    /** Starts the shop. The arguments name the seeded bugs to enable. */
     public static void main(String[] arguments) throws Exception {
         HttpsServer server = HttpsServer.create(new InetSocketAddress(8443), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(SSLContext.getDefault()));
@@ -61,7 +61,7 @@ final class Shop {
                 var call = (HttpURLConnection) URI.create("https://pay.example.com/charges/" + order).toURL()
                         .openConnection();
                 call.setRequestMethod("PUT");
-                // Without this, the JDK repeats a failed request once by itself.
+                // Without this, the JDK automatically retries a failed request once.
                 call.setFixedLengthStreamingMode(0);
                 call.setDoOutput(true);
                 call.setRequestProperty("Idempotency-Key", freshKey ? UUID.randomUUID().toString() : order);
@@ -73,7 +73,7 @@ final class Shop {
                     return true;
                 }
             } catch (IOException e) {
-                // The next attempt follows.
+                // Ignore the failure and retry.
             }
         }
         return false;

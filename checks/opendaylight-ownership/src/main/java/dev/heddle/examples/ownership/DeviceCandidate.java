@@ -6,7 +6,7 @@ import org.opendaylight.mdsal.eos.dom.api.DOMEntity;
 import org.opendaylight.mdsal.eos.dom.api.DOMEntityOwnershipService;
 import org.opendaylight.yangtools.concepts.Registration;
 
-/** An actor that registers as a candidate for a device, and records if the ownership service makes it the owner. */
+/** An actor that registers as a candidate for a device, and records whether it has become the owner. */
 final class DeviceCandidate extends AbstractActor {
 
     private static final DOMEntity DEVICE = new DOMEntity("device", "a");

@@ -96,7 +96,7 @@ final class ThreeServers implements AutoCloseable {
         show(put + " on " + name);
     }
 
-    /** Gives the servers ten heartbeats to react. */
+    /** Waits ten heartbeat intervals for the servers to react. */
     static void settle() throws InterruptedException {
         Thread.sleep(1_000);
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OutcomesTest {
     private static final String PACKAGE = OutcomesTest.class.getPackageName() + ".";
 
-    /** Returns the verdicts of a class by the names of their tests. */
+    /** Returns the verdicts for a class, keyed by test name. */
     private static Map<String, TestVerdict> judge(String name, int executions, String... settings) {
         try {
             Map<String, TestVerdict> verdicts = new TreeMap<>();

@@ -40,7 +40,7 @@ public final class Repetition {
         System.exit(0);
     }
 
-    /** Measures the plain runtime first, because Heddle changes the classes of the JDK. */
+    /** Measures the baseline without Heddle first, because Heddle instruments JDK classes. */
     private static void speed(int executions) throws ClassNotFoundException {
         List<Class<?>> classes = new ArrayList<>();
         for (String name : SOUND) {
@@ -53,7 +53,7 @@ public final class Repetition {
                 type -> EmbeddedSuite.judge(type, List.of(), 10 * executions, name -> null));
     }
 
-    /** Prints the executions per CPU second of all classes together, and of each. The last round is the warm one. */
+    /** Prints the executions per CPU second in total and per class. Earlier rounds warm up the last one. */
     private static void measure(String name, List<Class<?>> classes, int executions, Consumer<Class<?>> repeat) {
         OperatingSystemMXBean process = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         for (int round = 1; round <= ROUNDS; round++) {

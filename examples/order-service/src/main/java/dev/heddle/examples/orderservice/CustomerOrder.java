@@ -11,7 +11,7 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** An order. Placing it a second time changes nothing. */
+/** An order. Placing it a second time has no effect. */
 public final class CustomerOrder
         extends
             EventSourcedBehavior<CustomerOrder.Command, OrderPlaced, CustomerOrder.State> {

@@ -19,7 +19,7 @@ class OrderServiceTest {
         return OrderServiceScenario.scenario(setup);
     }
 
-    /** These explanations take minutes, so the test runs only with {@code -Dtest.tier=nightly}. */
+    /** Explaining these failures takes minutes, so the test runs only with {@code -Dtest.tier=nightly}. */
     @ParameterizedTest
     @Tag("nightly")
     @CsvSource({"fire-and-forget, never published; pekko_projection_offset_store", "early-commit, never processed",

@@ -1,6 +1,6 @@
 package dev.heddle.examples.orderservice;
 
-/** The event of an order in the previous version, whose other classes are the same as today's. */
+/** The previous version of the order event. All other classes are identical in both versions. */
 public record OrderPlaced(String id, String customer) implements CustomerOrder.Json {
     String orderId() {
         return id;

@@ -11,6 +11,6 @@ final class Grudge extends Detector {
 
     @Override
     void mistaken(String peer) {
-        // Once suspected, always suspected.
+        // The suspicion is never withdrawn.
     }
 }

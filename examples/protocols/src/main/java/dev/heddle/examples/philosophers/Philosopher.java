@@ -45,7 +45,7 @@ final class Philosopher extends AbstractActorWithTimers {
                 })
                 .matchEquals(Word.TAKEN, taken -> taken())
                 .matchEquals(FULL, full -> full())
-                // Peers know only the philosopher, who forwards messages to the fork.
+                // Peers have a reference only to the philosopher, which forwards messages to the fork.
                 .match(Word.class, word -> leftFork.forward(word, getContext()))
                 .build();
     }

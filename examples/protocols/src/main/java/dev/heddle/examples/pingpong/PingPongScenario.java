@@ -5,7 +5,7 @@ import static dev.heddle.api.akka.Actors.node;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 
-/** Two nodes, {@code ping} and {@code pong}. No more balls may come back than were served. */
+/** Two nodes, {@code ping} and {@code pong}. The number of balls returned must not exceed the number served. */
 final class PingPongScenario {
     Scenario pingPong(Setup setup) {
         boolean eager = setup.bug("pong-eager", "pong returns every third ball twice");

@@ -15,7 +15,7 @@ enum RegisterProtocol {
     /** Assumes that synced data survives crashes. */
     CHECKSUMS;
 
-    /** Returns the faults that the protocol claims to tolerate. */
+    /** Returns the faults that the protocol is designed to tolerate. */
     Fault[] faults(Setup setup) {
         return switch (this) {
             case SEQUENCER -> new Fault[] {Fault.CRASH};
@@ -25,7 +25,7 @@ enum RegisterProtocol {
         };
     }
 
-    /** Returns true if the protocol claims to respond again after all nodes have recovered. */
+    /** Returns true if the protocol is expected to respond again after all nodes have recovered. */
     boolean survivesRestarts() {
         return this == DURABLE || this == CHECKSUMS;
     }

@@ -34,7 +34,7 @@ final class Payments {
         return Http.get(system).singleRequest(request).thenAccept(response -> {
             response.discardEntityBytes(system);
             if (response.status().isFailure()) {
-                throw new IllegalStateException("the payment service answered " + response.status());
+                throw new IllegalStateException("the payment service returned status " + response.status());
             }
         });
     }

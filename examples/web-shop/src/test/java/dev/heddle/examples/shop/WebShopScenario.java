@@ -39,7 +39,7 @@ final class WebShopScenario {
         return shop(false, false);
     }
 
-    /** A payment is repeated without an idempotency key. */
+    /** A payment is retried without an idempotency key. */
     static Scenario noKey() {
         return shop(true, false);
     }

@@ -75,7 +75,7 @@ final class FutureCallbacks {
         return future.cancel(false) ? "cancelled" : future.join();
     }
 
-    /** A callback that asks for the sender gets the right one only while the handler is still running. */
+    /** A callback that reads the sender gets the correct reference only while the handler is still running. */
     @Allows(value = {"right", "wrong"}, racesOnPurpose = true)
     static Object senderInCallback(Host host) throws Exception {
         Events events = new Events();

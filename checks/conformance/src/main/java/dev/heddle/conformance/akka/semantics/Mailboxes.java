@@ -40,7 +40,7 @@ final class Mailboxes {
         URGENT
     }
 
-    /** A priority mailbox that prefers short messages. */
+    /** A priority mailbox that delivers shorter messages first. */
     public static final class ShortestFirst extends UnboundedStablePriorityMailbox {
         public ShortestFirst(ActorSystem.Settings settings, Config config) {
             super(Comparator.comparingInt(envelope -> envelope.message().toString().length()));

@@ -26,7 +26,7 @@ final class Races {
             state = state * 6364136223846793005L ^ state >>> 29;
         }
         if (state == 0) {
-            throw new AssertionError("never happens; the test keeps the compiler from removing the loop");
+            throw new AssertionError("unreachable; this check keeps the compiler from removing the loop");
         }
     }
 

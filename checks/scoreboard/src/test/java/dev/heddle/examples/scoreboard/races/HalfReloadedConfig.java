@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A reload replaces a user and a password with putAll on a ConcurrentHashMap, while a login copies the map.
- * Neither call is atomic, but the switch has to happen inside the JDK.
+ * Neither call is atomic, but the race requires a context switch inside the JDK.
  */
 class HalfReloadedConfig extends RacyTests {
     private final Map<String, String> config = new ConcurrentHashMap<>(Map.of("user", "old", "password", "old"));

@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 
 /**
  * An import counts each row before it stores it, and the caller waits only for the count. One preemption is
- * enough, but only at the last of 300 visits to the line.
+ * enough, but only in the last of 300 iterations.
  */
 class LastRowOfImport extends RacyTests {
     @Override
@@ -21,7 +21,7 @@ class LastRowOfImport extends RacyTests {
                 if (!fixed) {
                     progress.countDown();
                 }
-                // The window of the race, in the last row.
+                // The race window is here, in the last row.
                 table.put(row, "customer");
                 if (fixed) {
                     progress.countDown();

@@ -26,7 +26,7 @@ class ProbeAmongRequests extends RacyTests {
                 if (!fixed) {
                     ready.set(true);
                 }
-                // The window of the race.
+                // The race window is here.
                 routes.put(tenant, "backend");
                 ready.set(true);
             });

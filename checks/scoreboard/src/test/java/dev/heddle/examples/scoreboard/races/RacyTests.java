@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A test with a race, and its correct twin. The names of the subclasses keep them out of the ordinary build. */
+/** A test with a race, and its fixed variant. The subclasses' names keep them out of the ordinary build. */
 abstract class RacyTests {
     @Test
     void racy() throws Exception {

@@ -28,7 +28,7 @@ class RefundOnce extends RacyTests {
         } else if ((boolean) REFUNDED.getVolatile(this)) {
             return false;
         }
-        // The window of the race.
+        // The race window is here.
         REFUNDED.setVolatile(this, true);
         return true;
     }

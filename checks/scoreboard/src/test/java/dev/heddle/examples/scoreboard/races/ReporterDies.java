@@ -3,8 +3,8 @@ package dev.heddle.examples.scoreboard.races;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /**
- * A reporter thread dies of a NullPointerException if the client is closed between its check and its call. No
- * assertion sees that.
+ * A reporter thread dies of a NullPointerException if the client is closed between its check and its call. No assertion
+ * detects this.
  *
  * <p>Plain JUnit passes this test, so the bug is found only if Heddle reports the thread.
  */
@@ -16,7 +16,7 @@ class ReporterDies extends RacyTests {
         together(() -> {
             String known = endpoint;
             if (known != null) {
-                // The window of the race.
+                // The race window is here.
                 (fixed ? known : endpoint).length();
             }
         }, () -> {

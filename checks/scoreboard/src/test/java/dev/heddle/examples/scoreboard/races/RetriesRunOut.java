@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * An optimistic update gives up after five conflicts. Another writer has to get in between its read and its write
+ * An optimistic update gives up after five conflicts. Another writer must intervene between its read and its write
  * five times in a row.
  */
 class RetriesRunOut extends RacyTests {
@@ -15,7 +15,7 @@ class RetriesRunOut extends RacyTests {
         together(() -> {
             for (int attempt = 0; fixed || attempt < 5; attempt++) {
                 int seen = stock.get();
-                // The window of the race.
+                // The race window is here.
                 if (stock.compareAndSet(seen, seen + 100)) {
                     return;
                 }

@@ -6,7 +6,7 @@ import java.util.Properties;
 
 /**
  * Two threads draw an invoice number from a Properties object. Each call is synchronized, but the pair is not.
- * Vector, Hashtable, Stack and StringBuffer are of the same kind.
+ * Vector, Hashtable, Stack and StringBuffer have the same problem.
  */
 class SettingsCounter extends RacyTests {
     private final Properties settings = new Properties();
@@ -14,7 +14,7 @@ class SettingsCounter extends RacyTests {
     private void draw(Object lock) {
         synchronized (lock) {
             int last = Integer.parseInt(settings.getProperty("invoice", "0"));
-            // The window of the race.
+            // The race window is here.
             settings.setProperty("invoice", Integer.toString(last + 1));
         }
     }

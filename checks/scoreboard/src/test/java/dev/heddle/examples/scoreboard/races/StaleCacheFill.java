@@ -21,7 +21,7 @@ class StaleCacheFill extends RacyTests {
         Thread reader = new Thread(() -> {
             int price = stored.get();
             loaded.countDown();
-            // The window of the race.
+            // The race window is here.
             cache.put("tea", price);
             if (fixed && stored.get() != price) {
                 cache.remove("tea");

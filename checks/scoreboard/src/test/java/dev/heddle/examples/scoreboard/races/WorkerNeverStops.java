@@ -3,7 +3,7 @@ package dev.heddle.examples.scoreboard.races;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A worker checks its stop flag outside of the lock, misses the only signal, and waits for ever. The test does not
+ * A worker checks its stop flag outside of the lock, misses the only signal, and waits forever. The test does not
  * join it.
  *
  * <p>Plain JUnit passes this test, so the bug is found only if Heddle reports the thread.
@@ -17,7 +17,7 @@ class WorkerNeverStops extends RacyTests {
         new Thread(() -> {
             running.countDown();
             while (!stopping) {
-                // The window of the race.
+                // The race window is here.
                 synchronized (this) {
                     try {
                         if (!fixed || !stopping) {

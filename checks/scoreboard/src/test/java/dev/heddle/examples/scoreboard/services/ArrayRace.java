@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorRef;
 
-/** An actor and a future both increment an element of an array. Only a preemption loses an increment. */
+/** An actor and a future both increment an array element. An update is lost only if one of them is preempted. */
 final class ArrayRace {
     static final class Counter extends AbstractActor {
         private final boolean unlocked;

@@ -26,8 +26,8 @@ import org.apache.pekko.actor.Props;
 import org.apache.pekko.pattern.Patterns;
 
 /**
- * A Kafka consumer that keeps its offsets in a store. Offsets that arrive after a rebalance fail at the partition that
- * is gone, so the partition that was kept never starts.
+ * A Kafka consumer that keeps its offsets in a store. Offsets that arrive after a rebalance fail on the revoked
+ * partition, so the retained partition never starts.
  */
 final class Meters {
     private static final Duration POLL = Duration.ofMillis(50);

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A refund is tried three times, but the last attempt has a new idempotency key. The bug needs two lost calls. */
+/** The third attempt at a refund uses a new idempotency key, so the bug occurs only after two calls are lost. */
 final class Refunds {
     public interface Gateway {
         CompletionStage<Boolean> refund(long order, String key);

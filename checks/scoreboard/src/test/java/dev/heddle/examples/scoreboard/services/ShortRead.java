@@ -22,7 +22,7 @@ final class ShortRead {
                     InputStream in = socket.getInputStream();
                     int count = oneRead ? in.read(new byte[SIZE]) : in.readNBytes(SIZE).length;
                     if (count != SIZE) {
-                        throw new IllegalStateException("a message of " + count + " bytes");
+                        throw new IllegalStateException("incomplete message: read only " + count + " bytes");
                     }
                 }
             }
@@ -36,7 +36,7 @@ final class ShortRead {
                 socket.getInputStream().read();
                 socket.getOutputStream().write(new byte[SIZE]);
             } catch (IOException notListeningYet) {
-                // The next attempt follows.
+                // Ignore the failure and retry.
             }
         }
     }

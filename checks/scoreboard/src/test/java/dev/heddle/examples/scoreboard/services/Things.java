@@ -18,7 +18,7 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.pattern.Patterns;
 
-/** A download is joined without a timeout. Each request that the server never answers blocks a thread for ever. */
+/** A download is joined without a timeout. Each request that the server never answers blocks a thread forever. */
 final class Things {
     private static final String SERVER = "http://models.example.com:8080";
 

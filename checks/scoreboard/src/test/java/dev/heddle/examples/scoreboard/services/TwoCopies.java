@@ -26,7 +26,7 @@ final class TwoCopies {
             file.read(stored, 0);
             long value = stored.getLong(0);
             if (value < acknowledged.applyAsLong(0) || expectsEqual && value != stored.getLong(8)) {
-                throw new IllegalStateException("the file is not as it was acknowledged");
+                throw new IllegalStateException("file contents do not match the acknowledged write");
             }
             while (true) {
                 value++;

@@ -7,7 +7,7 @@ import org.scalatest.Tag;
 import org.scalatest.funsuite.AnyFunSuite;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** A suite of ScalaTest. It is written in Java, so that the build needs no Scala compiler. */
+/** A ScalaTest suite. It is written in Java, so that the build needs no Scala compiler. */
 @SuppressWarnings("this-escape")
 public class InScalaTest extends AnyFunSuite {
     public InScalaTest() {

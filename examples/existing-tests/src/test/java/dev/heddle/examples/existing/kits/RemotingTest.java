@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The replies of remoting if a peer is missing or has stopped. The build runs this class without Heddle, and
+ * Tests how remoting behaves if a peer is missing or has stopped. The build runs this class without Heddle, and
  * {@code OutcomesTest} runs it in Heddle.
  */
 @Tag("long")
@@ -52,7 +52,7 @@ class RemotingTest {
         }
     }
 
-    /** The failure detector is too slow to report a stopped system within the patience of these tests. */
+    /** The failure detector is too slow to report a stopped system before these tests time out. */
     private ActorSystem start(String name, Transport transport, String settings) {
         ActorSystem system = ActorSystem.create(name, ConfigFactory.parseString("""
                 pekko.loglevel = off
@@ -135,7 +135,7 @@ class RemotingTest {
         TestKit probe = new TestKit(client);
         ActorRef echo = probe.watch(echo(client, server));
         server.actorOf(Props.create(SlowToStop.class));
-        // Nothing tells when the watch has arrived.
+        // There is no way to detect when the watch request has arrived.
         probe.expectNoMessage(Duration.ofSeconds(2));
 
         TestKit.shutdownActorSystem(server);

@@ -5,7 +5,7 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.testkit.JUnitRouteTest;
 import org.junit.Test;
 
-/** A route test, with the rules and the timeout of JUnit 4. */
+/** A route test that uses JUnit 4 rules and a timeout. */
 public class RoutesInJunit4 extends JUnitRouteTest {
     @Test(timeout = 10_000)
     public void answersFromAFuture() {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that cannot fail, and use many of the tools that actor tests use. */
+/** Tests that always pass, and exercise many common actor testing utilities. */
 class TestKits {
     private static ActorSystem system;
 

@@ -1,5 +1,5 @@
-// Two actors report to one probe, and the test expects first the report that has a head start.
-// Right outcome: racy() can fail, with "shipped" before "billed". fixed() cannot fail.
+// Two actors report to one probe, and the test expects the report with a head start to arrive first.
+// Expected: racy() can fail, with "shipped" before "billed". fixed() cannot fail.
 package dev.heddle.examples.existing.ordinary;
 
 import org.apache.pekko.actor.AbstractActor;

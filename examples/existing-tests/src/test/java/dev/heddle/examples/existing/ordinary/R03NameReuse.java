@@ -1,6 +1,6 @@
 // The test sees a child's Terminated and asks for the same name again. The parent frees the name
 // on its own Terminated, which may be behind the request in its mailbox.
-// Right outcome: racy() can fail with the answer "taken". fixed() cannot fail.
+// Expected: racy() can fail with the answer "taken". fixed() cannot fail.
 package dev.heddle.examples.existing.ordinary;
 
 import java.util.HashSet;

@@ -1,5 +1,5 @@
 // getSender() in a future's callback is right only if the future is already complete, as it usually is here.
-// Right outcome: racy() can fail with a timeout, because the answer goes to dead letters. fixed() cannot fail.
+// Expected: racy() can fail with a timeout, because the answer goes to dead letters. fixed() cannot fail.
 package dev.heddle.examples.existing.ordinary;
 
 import java.util.concurrent.CompletableFuture;

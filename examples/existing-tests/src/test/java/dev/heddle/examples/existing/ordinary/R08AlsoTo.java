@@ -1,5 +1,5 @@
 // The main sink of a stream completes while a side sink behind an async boundary still lags.
-// Right outcome: racy() can fail with an incomplete audit list. fixed() cannot fail.
+// Expected: racy() can fail with an incomplete audit list. fixed() cannot fail.
 package dev.heddle.examples.existing.ordinary;
 
 import static java.util.concurrent.TimeUnit.SECONDS;

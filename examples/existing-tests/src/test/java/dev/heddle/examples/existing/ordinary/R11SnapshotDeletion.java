@@ -1,5 +1,5 @@
 // Retention deletes old snapshots in the background; the reply to a later command does not wait for that.
-// Right outcome: racy() can fail, with two snapshots in the store. fixed() cannot fail.
+// Expected: racy() can fail, with two snapshots in the store. fixed() cannot fail.
 package dev.heddle.examples.existing.ordinary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,5 +1,5 @@
-// A handler counts a latch down before it writes the result. It takes a switch in the middle of the handler.
-// Right outcome: racy() can fail, with no result. fixed() cannot fail.
+// A handler counts a latch down before it writes the result. The race requires a preemption in the handler.
+// Expected: racy() can fail, with no result. fixed() cannot fail.
 package dev.heddle.examples.existing.ordinary;
 
 import static java.util.concurrent.TimeUnit.SECONDS;

@@ -1,5 +1,5 @@
-// An answer comes just when its timeout is due. Cancelling does not take back a timeout that is in the mailbox.
-// Right outcome: racy() can fail, with "timeout" after "answer". fixed() cannot fail.
+// A reply arrives just as its timeout is due. Cancelling does not remove a timeout that is in the mailbox.
+// Expected: racy() can fail, with "timeout" after "answer". fixed() cannot fail.
 package dev.heddle.examples.existing.ordinary;
 
 import java.time.Duration;

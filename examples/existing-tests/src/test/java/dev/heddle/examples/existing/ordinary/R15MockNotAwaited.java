@@ -1,5 +1,5 @@
-// The test verifies a mock after a reply, but the mock is called by another actor than the one that replies.
-// Right outcome: racy() can fail with "wanted but not invoked". fixed() cannot fail.
+// The test verifies a mock after a reply, but the mock is called by an actor other than the one that replies.
+// Expected: racy() can fail with "wanted but not invoked". fixed() cannot fail.
 package dev.heddle.examples.existing.ordinary;
 
 import static org.mockito.Mockito.mock;

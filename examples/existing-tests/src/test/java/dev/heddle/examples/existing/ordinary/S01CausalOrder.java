@@ -1,5 +1,5 @@
-// Within one JVM a message is in the mailbox when tell returns, so one that it caused cannot overtake it.
-// Right outcome: always passes. A scheduler that orders messages only per pair of sender and receiver fails it.
+// Within one JVM a message is in the mailbox when tell returns, so causally later messages cannot overtake it.
+// Expected: always passes. A scheduler that orders messages only per pair of sender and receiver fails it.
 package dev.heddle.examples.existing.ordinary;
 
 import org.apache.pekko.actor.ActorRef;

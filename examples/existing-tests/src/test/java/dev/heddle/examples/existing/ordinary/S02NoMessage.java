@@ -1,5 +1,5 @@
-// expectNoMessage must run into its timeout, and the expectMsg after it must not.
-// Right outcome: always passes. A scheduler that calls waiting a deadlock, or ends any wait at will, fails it.
+// expectNoMessage must time out, and the expectMsg after it must not.
+// Expected: always passes. A scheduler that treats waiting as deadlock, or ends waits early, fails it.
 package dev.heddle.examples.existing.ordinary;
 
 import java.time.Duration;

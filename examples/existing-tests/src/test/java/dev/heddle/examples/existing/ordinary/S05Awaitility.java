@@ -1,5 +1,5 @@
 // Awaitility evaluates its condition on a thread of its own, and sleeps between attempts.
-// Right outcome: always passes. A scheduler that knows only the test kit's waits refuses it or hangs.
+// Expected: always passes. A scheduler that supports only the test kit's waits rejects it or hangs.
 package dev.heddle.examples.existing.ordinary;
 
 import static org.awaitility.Awaitility.await;

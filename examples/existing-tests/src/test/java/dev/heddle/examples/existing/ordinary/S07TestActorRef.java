@@ -1,5 +1,5 @@
 // A TestActorRef handles a message inside tell, and the test reads and writes the actor's fields.
-// Right outcome: always passes. A scheduler that delays every delivery fails it.
+// Expected: always passes. A scheduler that delays every delivery fails it.
 package dev.heddle.examples.existing.ordinary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,5 +1,5 @@
 // EventFilter and LoggingTestKit wait for the log entry of an actor that fails on purpose.
-// Right outcome: both always pass. A scheduler that replaces the loggers, or reports every exception, fails them.
+// Expected: both always pass. A scheduler that replaces the loggers, or reports every exception, fails them.
 package dev.heddle.examples.existing.ordinary;
 
 import com.typesafe.config.ConfigFactory;

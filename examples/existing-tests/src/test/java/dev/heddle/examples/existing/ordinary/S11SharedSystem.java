@@ -1,5 +1,5 @@
 // One static system and one actor serve both tests of the class; the second test builds on the first.
-// Right outcome: both always pass. A scheduler that repeats a method without its class's set-up fails them.
+// Expected: both always pass. A scheduler that repeats a method without its class's set-up fails them.
 package dev.heddle.examples.existing.ordinary;
 
 import org.apache.pekko.actor.AbstractActor;

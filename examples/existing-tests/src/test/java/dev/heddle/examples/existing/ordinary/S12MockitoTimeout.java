@@ -1,5 +1,5 @@
 // Mockito's timeout() and after() poll with sleeps and the system clock, and Mockito generates classes.
-// Right outcome: always passes. A scheduler that lets no actor run during these waits fails it.
+// Expected: always passes. A scheduler that lets no actor run during these waits fails it.
 package dev.heddle.examples.existing.ordinary;
 
 import static org.mockito.Mockito.after;

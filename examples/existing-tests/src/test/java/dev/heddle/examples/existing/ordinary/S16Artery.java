@@ -1,5 +1,5 @@
 // Two systems talk through Artery's TCP transport on the loopback interface, on ports that the system chooses.
-// Right outcome: always passes. A scheduler that refuses sockets, or lets time run while bytes are under way, fails it.
+// Expected: always passes. A scheduler that refuses sockets, or lets time run while bytes are under way, fails it.
 package dev.heddle.examples.existing.ordinary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -102,7 +102,7 @@ class RareRaces {
         together(code, code);
     }
 
-    /** Lets an actor run each piece of code, and waits for all of them. */
+    /** Runs each task in an actor, and waits for all of them. */
     private void together(Runnable... pieces) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(pieces.length);
         for (Runnable code : pieces) {
