@@ -4,7 +4,6 @@ import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.NamedTask;
 import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.failure.HookError;
@@ -308,8 +307,7 @@ public final class SimulatedThread {
         process.jvm.runDeferred();
         state = State.PREEMPTED;
         process.jvm.preempted++;
-        process.jvm.world.preemptions().dependOn(location);
-        process.jvm.port.ready(new Resumption(owner, location), this::resume);
+        process.jvm.world.preemptions().suspend(owner, location, this::resume);
         try {
             suspend();
         } finally {

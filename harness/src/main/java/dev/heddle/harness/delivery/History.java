@@ -1,6 +1,7 @@
 package dev.heddle.harness.delivery;
 
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.schedule.Event;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,6 +86,16 @@ public final class History {
     /** Records an action as if it had been chosen before the current step. */
     public void insertBeforeStep(Action action) {
         performed.add(performed.size() - (currentIsChosen ? 1 : 0), action);
+    }
+
+    /** Replaces the action of a recorded intervention. */
+    public void amend(Action recorded, Action amended) {
+        for (int i = performed.size() - 1; i >= 0; i--) {
+            if (performed.get(i) instanceof Intervention timed && timed.action() == recorded) {
+                performed.set(i, new Intervention(timed.nanos(), amended));
+                return;
+            }
+        }
     }
 
     /** Returns true if a strategy chose the current step, and false if it ran automatically. */

@@ -25,7 +25,6 @@ public final class SimulatedTime extends TimeModel {
     private final Network network;
     private final List<Pending> ready;
     private final Timers timers;
-    private int holds;
     /** True while {@link #next} and {@link #nextNanos} are up to date. */
     private boolean known;
     private Pending next;
@@ -45,7 +44,6 @@ public final class SimulatedTime extends TimeModel {
     @Override
     void reset(long seed) {
         latencies.reset(seed);
-        holds = 0;
         firstTimer = null;
         known = false;
     }
@@ -120,18 +118,24 @@ public final class SimulatedTime extends TimeModel {
      * @param nanos the latest due time to consider
      */
     public List<Pending> enabledBy(long nanos) {
-        List<Pending> steps = new ArrayList<>();
-        isAnyDue(nanos, step -> {
-            steps.add(step);
-            return false;
-        });
-        steps.sort(Comparator.<Pending>comparingLong(step -> step.dueNanos).thenComparingLong(Pending::serial));
+        List<Pending> steps = dueBy(nanos);
         long deadlineNanos = Long.MAX_VALUE;
         int count = 0;
         while (count < steps.size() && Math.max(context.nowNanos(), steps.get(count).dueNanos) < deadlineNanos) {
             deadlineNanos = Math.min(deadlineNanos, steps.get(count++).usualNanos + STALL_NANOS);
         }
         return steps.subList(0, count);
+    }
+
+    /** Returns the steps that are due by the given time, earliest first. */
+    public List<Pending> dueBy(long nanos) {
+        List<Pending> steps = new ArrayList<>();
+        isAnyDue(nanos, step -> {
+            steps.add(step);
+            return false;
+        });
+        steps.sort(Comparator.<Pending>comparingLong(step -> step.dueNanos).thenComparingLong(Pending::serial));
+        return steps;
     }
 
     /** Postpones a step until just after another, and records that as a {@linkplain Deviations deviation}. */
@@ -145,6 +149,13 @@ public final class SimulatedTime extends TimeModel {
         known = false;
     }
 
+    /** Ends a ready step's wait for a thread, unless its actor is held. */
+    public void advance(Pending step) {
+        long earliestNanos = Math.max(context.nowNanos() + NANOS_PER_MICRO, step.receiver().heldUntilNanos);
+        step.dueNanos = Math.min(step.dueNanos, earliestNanos);
+        known = false;
+    }
+
     /** Adds a delay to the next message from one node to another. */
     public void delayNext(Node from, Node to, long nanos) {
         from.wasSlow |= from != to;
@@ -154,18 +165,12 @@ public final class SimulatedTime extends TimeModel {
 
     /** Deschedules an actor until the given time. */
     public void hold(Endpoint actor, long untilNanos) {
-        holds++;
         actor.heldUntilNanos = untilNanos;
         for (Pending pending : ready) {
             if (pending.receiver() == actor) {
                 pending.dueNanos = Math.max(pending.dueNanos, untilNanos);
             }
         }
-    }
-
-    /** Returns the number of times that an actor was descheduled in this round. */
-    public int holds() {
-        return holds;
     }
 
     /** Pauses a node until the given time. Its clocks keep running. */
@@ -211,10 +216,9 @@ public final class SimulatedTime extends TimeModel {
         firstTimer = null;
     }
 
-    /** Re-enables message loss and clears the stalls and delays of the previous round. */
+    /** Re-enables message loss and clears the delays of the previous round. */
     public void beginRound(List<Node> nodes) {
         latencies.allowLosses();
-        holds = 0;
         nodes.forEach(node -> node.wasSlow = false);
     }
 

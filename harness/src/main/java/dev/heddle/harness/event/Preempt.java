@@ -5,7 +5,10 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A preemption: the next time that an actor, one of its tasks or a thread reaches a source location, it pauses there
@@ -13,11 +16,26 @@ import java.util.stream.IntStream;
  *
  * @param location a source file and a line, such as {@code Cache.java:41}; see {@link Depth} for other forms
  * @param occurrence 1 for the next operation on that line, 2 for the one after it, and so on
+ * @param steps in simulated time, the number of steps on the same node after which the code resumes at the latest; 0
+ *     to resume only after the usual time
  */
-public record Preempt(String owner, String location, int occurrence) implements Event.External, Action {
+public record Preempt(String owner, String location, int occurrence, int steps) implements Event.External, Action {
     public static final Verb VERB = new Verb("preempt n1/cache at Cache.java:41", Preempt::read);
 
-    static Preempt read(Form form, String rest) {
+    private static final Pattern WITH_STEPS = Pattern.compile("(.*) for (\\S+) steps?");
+
+    public Preempt(String owner, String location, int occurrence) {
+        this(owner, location, occurrence, 0);
+    }
+
+    private static Preempt read(Form form, String rest) {
+        Matcher limited = WITH_STEPS.matcher(rest);
+        return limited.matches()
+                ? readPoint(form, limited.group(1)).withSteps(form.number(limited.group(2)))
+                : readPoint(form, rest);
+    }
+
+    static Preempt readPoint(Form form, String rest) {
         String[] words = rest.split(" ");
         boolean numbered = words.length == 4 && words[3].startsWith("#");
         if (words.length != 3 && !numbered || !words[1].equals("at")) {
@@ -26,9 +44,14 @@ public record Preempt(String owner, String location, int occurrence) implements 
         return new Preempt(form.name(words[0]), words[2], numbered ? form.number(words[3].substring(1)) : 1);
     }
 
+    public Preempt withSteps(int limit) {
+        return new Preempt(owner, location, occurrence, limit);
+    }
+
     @Override
     public String line() {
-        return "preempt " + owner + " at " + location + (occurrence == 1 ? "" : " #" + occurrence);
+        return "preempt " + owner + " at " + location + (occurrence == 1 ? "" : " #" + occurrence)
+                + (steps == 0 ? "" : " for " + steps + (steps == 1 ? " step" : " steps"));
     }
 
     @Override
@@ -47,15 +70,15 @@ public record Preempt(String owner, String location, int occurrence) implements 
     }
 
     /**
-     * Returns preemptions at earlier occurrences. With these, a schedule needs fewer steps that merely pass through the
-     * location.
+     * Returns the preemption without its step limit, and at earlier occurrences. With the latter, a schedule needs
+     * fewer steps that merely pass through the location.
      */
     @Override
     public List<Event> milderForms() {
-        return IntStream.of(occurrence - 1, occurrence / 2, 1).distinct()
+        Stream<Event> sooner = IntStream.of(occurrence - 1, occurrence / 2, 1).distinct()
                 .filter(earlier -> earlier >= 1 && earlier < occurrence)
-                .<Event>mapToObj(earlier -> new Preempt(owner, location, earlier))
-                .toList();
+                .mapToObj(earlier -> new Preempt(owner, location, earlier, steps));
+        return Stream.concat(Stream.ofNullable(steps == 0 ? null : withSteps(0)), sooner).toList();
     }
 
     @Override

@@ -16,7 +16,7 @@ public record SpuriousWakeup(String owner, String location, int occurrence) impl
     public static final Verb VERB = new Verb("spurious-wakeup n1/cache at Cache.java:41", SpuriousWakeup::read);
 
     private static SpuriousWakeup read(Form form, String rest) {
-        Preempt point = Preempt.read(form, rest);
+        Preempt point = Preempt.readPoint(form, rest);
         return new SpuriousWakeup(point.owner(), point.location(), point.occurrence());
     }
 

@@ -1,9 +1,6 @@
 package dev.heddle.harness.fault;
 
 import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.SimulatedTime;
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.ExternalAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
@@ -14,36 +11,14 @@ import java.util.function.UnaryOperator;
 
 /**
  * A short stall in simulated time: an actor and its tasks, or a thread, are descheduled. A stall does not count as a
- * fault, because stalls happen on every machine.
+ * fault, because stalls happen on every machine. The search does not draw stalls; they are for the debugger and for
+ * edited schedules.
  *
  * @param millis the length of the stall, in milliseconds
  */
 public record Hold(String owner, long millis) implements ExternalAction {
     private static final int NANOS_PER_MILLI = 1_000_000;
-    /**
-     * The maximum number of stalls in a round. More stalls could add up to a longer delay than a correct program allows
-     * for.
-     */
-    private static final int MAX_PER_ROUND = 3;
-
     public static final Verb VERB = new Verb("hold n1/worker for 5ms", Hold::read);
-    public static final Move MOVE = new Move("hold", 0.002, 0.2) {
-        @Override
-        public boolean needsSimulatedTime() {
-            return true;
-        }
-
-        @Override
-        public int count(World world) {
-            return world.time().holds() < MAX_PER_ROUND ? world.ready().size() : 0;
-        }
-
-        @Override
-        public Action at(World world, int i, Rng rng) {
-            int longest = (int) (SimulatedTime.STALL_NANOS / NANOS_PER_MILLI);
-            return new Hold(world.ready().get(i).receiver().name(), rng.nextBetween(1, longest));
-        }
-    };
 
     private static Event read(Form form, String rest) {
         String[] words = rest.split(" ");

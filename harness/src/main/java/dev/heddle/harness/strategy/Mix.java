@@ -2,7 +2,6 @@ package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.Rng;
@@ -44,7 +43,7 @@ final class Mix {
         boolean faultFree = rng.chance(Profile.RARELY);
         // Each draw depends on the move's name, so that no weight depends on which other moves exist.
         long draws = rng.nextLong();
-        for (Move move : List.of(Moves.DELIVER, Moves.TIMER, Moves.TASK, Moves.NEXT, Hold.MOVE, commands)) {
+        for (Move move : List.of(Moves.DELIVER, Moves.TIMER, Moves.TASK, Moves.NEXT, commands)) {
             mix.add(move, weight(move, draws), false);
         }
         for (FaultKind kind : Faults.ALL) {

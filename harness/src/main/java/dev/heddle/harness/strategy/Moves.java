@@ -5,7 +5,6 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.FaultKind;
 import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.fault.Move;
 import dev.heddle.harness.fault.NetworkFault;
 import dev.heddle.harness.host.Impairment;
@@ -94,7 +93,7 @@ public final class Moves {
 
     /** Returns the names of all moves, fault moves last. */
     public static List<String> names() {
-        return Stream.of(ORDER.stream().map(Move::name), Stream.of(NEXT.name(), Hold.MOVE.name(), CommandMove.NAME),
+        return Stream.of(ORDER.stream().map(Move::name), Stream.of(NEXT.name(), CommandMove.NAME),
                 NetworkFault.ORDINARY.stream().map(Impairment::id),
                 Faults.ALL.stream().map(FaultKind::weightNames).flatMap(List::stream))
                 .flatMap(names -> names).toList();

@@ -14,11 +14,11 @@ import java.util.Locale;
  * and varies the others over orders of magnitude (swarm testing; Groce et al., ISSTA 2012). A rate of 0 disables its
  * heuristic. The evidence for each heuristic is in docs/search.md.
  *
- * @param size the maximum number of commands, and of delays in a test; it doubles with each execution
+ * @param size the maximum number of commands, and of preemptions and delays; it doubles with each execution
  * @param turn the algorithm that orders a test's threads
  * @param stallRate the probability that a test's step is stalled
- * @param preemptionRate the probability that a scenario's code is preempted at a near miss, or that a test's wait
- *     ends spuriously if that is enabled
+ * @param preemptionRate the share of a round's preemptions that one source location may get; in a test, the
+ *     probability that a wait ends spuriously if that is enabled
  * @param timerRate the probability that commands and faults wait for an application timer
  * @param callRate the probability of a fault during a call to a service
  * @param packetRate the probability of an impairment at a packet
@@ -37,7 +37,7 @@ public record Profile(int size, Turn turn, double stallRate,
     static final double DECAY = 0.6;
 
     /** The size of the first execution and of the largest, and the most commands in a round. */
-    private static final int MIN_SIZE = 16;
+    static final int MIN_SIZE = 16;
     static final int MAX_SIZE = 2048;
     static final int MAX_COMMANDS = 100;
 
@@ -50,12 +50,12 @@ public record Profile(int size, Turn turn, double stallRate,
     private static final int TRAP_GROUPS = 10;
     private static final int SHALLOW_TURNS = 8;
 
-    /** The total delay that a test must tolerate, and the fraction of undisturbed time that is credited back. */
+    /** The total delay that a program must tolerate, and the fraction of undisturbed time that is credited back. */
     static final long DELAY_BUDGET_NANOS = 60_000_000;
     static final double DELAY_REFILL = 0.1;
 
-    /** The most preemptions at near misses in a round. */
-    static final int MAX_PREEMPTIONS = 24;
+    /** The most preemptions in a round. */
+    static final int MAX_PREEMPTIONS = 100;
 
     /** The factor for rates at routine points: library steps, timers, and memory that no other thread has used. */
     static final double ROUTINE = 0.15;
@@ -94,14 +94,19 @@ public record Profile(int size, Turn turn, double stallRate,
 
     /** Draws the profile for the execution with the given 0-based number. */
     public static Profile draw(long number, Rng rng) {
+        return new Profile((int) Math.min(MAX_SIZE, (long) MIN_SIZE << Math.min(number, Integer.SIZE)),
+                turn(number), rate(RARELY, rng),
+                rate(OFTEN, rng), rate(RARELY, rng), rate(OFTEN, rng), RATE.next(rng),
+                rng.chance(OFTEN) ? Math.max(2, rng.nextBetween(1, MAX_DEPTH)) : 0);
+    }
+
+    /** Returns the turn at the given 0-based position in the portfolio's cycle. */
+    static Turn turn(long number) {
         int slot = (int) (number % PORTFOLIO.size());
         Algorithm algorithm = PORTFOLIO.get(slot);
         long turn = number / PORTFOLIO.size() * Collections.frequency(PORTFOLIO, algorithm)
                 + Collections.frequency(PORTFOLIO.subList(0, slot), algorithm);
-        return new Profile((int) Math.min(MAX_SIZE, (long) MIN_SIZE << Math.min(number, Integer.SIZE)),
-                new Turn(algorithm, turn, MAX_DEPTH, TRAP_GROUPS), rate(RARELY, rng),
-                rate(OFTEN, rng), rate(RARELY, rng), rate(OFTEN, rng), RATE.next(rng),
-                rng.chance(OFTEN) ? Math.max(2, rng.nextBetween(1, MAX_DEPTH)) : 0);
+        return new Turn(algorithm, turn, MAX_DEPTH, TRAP_GROUPS);
     }
 
     private static double rate(double share, Rng rng) {

@@ -2,6 +2,7 @@ package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Settle;
@@ -9,6 +10,7 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.fault.NetworkFault;
 import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.scheduler.Granularity;
 import dev.heddle.harness.scheduler.Survey;
 import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.World;
@@ -86,7 +88,10 @@ public final class Round implements Strategy {
     public Action choose(World world) {
         if (!begun) {
             begun = true;
-            world.preemptions().search(new RandomPreemptions(world, profile.preemptionRate(), rng.fork()));
+            world.preemptions().search(new RoundInterleaving(world, profile, rng.fork()));
+            if (profile.goesBeyondSurvey() && profile.turn().plannedGranularity() == Granularity.LIBRARIES) {
+                world.preemptions().depth(Depth.LIBRARIES);
+            }
             if (profile.ordersMessages()) {
                 moves.orderMessagesBy(profile.turn().scheduler(new Survey(), rng.fork()));
             }

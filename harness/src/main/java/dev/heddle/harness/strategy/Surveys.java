@@ -29,16 +29,20 @@ public final class Surveys {
     public Runnable record(World world) {
         world.preemptions().depth(Depth.LIBRARIES);
         world.preemptions().search((operation, canStop) -> {
-            if (operation.sharing() != Preemptions.Sharing.NONE) {
-                current().addSharedVariable(operation.site().variable(),
-                        operation.sharing() == Preemptions.Sharing.CONFLICTING);
-            }
-            if (!runsAlone(operation, world)) {
-                current().addOperation(choicePoint(operation, world));
-            }
+            add(operation, world, current());
             return false;
         });
         return () -> current().addStep();
+    }
+
+    static void add(Preemptions.Reached operation, World world, Survey survey) {
+        if (operation.sharing() != Preemptions.Sharing.NONE) {
+            survey.addSharedVariable(operation.site().variable(),
+                    operation.sharing() == Preemptions.Sharing.CONFLICTING);
+        }
+        if (!runsAlone(operation, world)) {
+            survey.addOperation(choicePoint(operation, world));
+        }
     }
 
     /** Returns the survey of the test with the given 0-based position, which is empty if nothing is known. */

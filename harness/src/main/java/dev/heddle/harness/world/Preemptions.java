@@ -1,7 +1,9 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.event.Preempt;
@@ -32,6 +34,15 @@ public final class Preemptions {
     /** The number of operations in the current step, by owner and location. */
     private final Map<Place, Integer> reached = new HashMap<>();
     private final Set<String> sharedVariables = new HashSet<>();
+    /** The preempted code that may resume before its usual time. */
+    private final List<Suspended> suspended = new ArrayList<>();
+
+    /** The event for the preemption that is about to begin, if that may end early; otherwise null. */
+    private Preempt beginning;
+
+    /** The node that takes the current step, or null between steps and during a command or fault. */
+    private Node stepping;
+
     private Depth depth = Depth.APPLICATION;
     private Preemptor preemptor;
 
@@ -67,6 +78,28 @@ public final class Preemptions {
         default boolean isActive() {
             return true;
         }
+
+        /**
+         * Called after each step of a node with preempted code. Returns the resumption that should run now, or null.
+         *
+         * @param waiting that node's resumptions, oldest first
+         */
+        default Pending resumesEarly(List<Pending> waiting) {
+            return null;
+        }
+    }
+
+    private static final class Suspended {
+        final Preempt event;
+        final Pending resumption;
+
+        /** The steps that the node has completed since the preempted one. */
+        int steps = -1;
+
+        Suspended(Preempt event, Pending resumption) {
+            this.event = event;
+            this.resumption = resumption;
+        }
     }
 
     private record Place(Endpoint owner, String location) {}
@@ -90,6 +123,8 @@ public final class Preemptions {
         planned.clear();
         plannedAt.clear();
         sharedVariables.clear();
+        suspended.clear();
+        beginning = null;
         preemptor = null;
     }
 
@@ -116,7 +151,7 @@ public final class Preemptions {
     }
 
     /** Records that the execution needs a preemption point, which other major versions of the JDK may not have. */
-    public void dependOn(String location) {
+    private void dependOn(String location) {
         if (Depth.of(location) == Depth.JDK) {
             world.port().dependsOn("jdk", Runtime.version().feature());
         }
@@ -139,6 +174,39 @@ public final class Preemptions {
             reached.clear();
         }
         beforeNanos = action instanceof Pending && !world.recoveryPhase().begun() ? world.nowNanos() : -1;
+        stepping = action instanceof Pending step ? step.receiver().node() : null;
+    }
+
+    /** Begins the preemption that {@link #reach} has asked for. */
+    public void suspend(Endpoint owner, String location, Runnable resume) {
+        dependOn(location);
+        Pending resumption = new Resumption(owner, location);
+        world.port().ready(resumption, resume);
+        if (beginning != null && world.simulated()) {
+            suspended.add(new Suspended(beginning, resumption));
+        }
+        beginning = null;
+    }
+
+    /** Ends the preemptions that have reached their step limit, or that the search chooses to end. */
+    void endStep() {
+        Node node = stepping;
+        stepping = null;
+        if (node == null || suspended.isEmpty()) {
+            return;
+        }
+        suspended.removeIf(code -> !code.resumption.isQueued());
+        List<Suspended> local = suspended.stream().filter(code -> code.resumption.receiver().node() == node).toList();
+        Pending chosen = preemptor == null || local.isEmpty()
+                ? null
+                : preemptor.resumesEarly(local.stream().map(code -> code.resumption).toList());
+        for (Suspended code : local) {
+            if (++code.steps > 0 && (code.steps == code.event.steps() || code.resumption == chosen)) {
+                world.history().amend(code.event, code.event.withSteps(code.steps));
+                world.time().advance(code.resumption);
+                suspended.remove(code);
+            }
+        }
     }
 
     /** Returns the first planned preemption whose location has not been reached, or null. */
@@ -177,6 +245,7 @@ public final class Preemptions {
             return false;
         }
         world.history().insertBeforeStep(event);
+        beginning = preempt;
         return true;
     }
 
@@ -187,6 +256,7 @@ public final class Preemptions {
             Planned next = here.get(i);
             if (next.event.owner().equals(owner.name()) && --next.occurrencesLeft == 0) {
                 planned.remove(here.remove(i));
+                beginning = next.event.steps() > 0 ? next.event : null;
                 due = true;
             }
         }

@@ -202,6 +202,7 @@ public final class World {
             context.end();
             threads().endStep();
             pendingEvents.endStep();
+            preemptions.endStep();
             viewed = null;
         }
     }

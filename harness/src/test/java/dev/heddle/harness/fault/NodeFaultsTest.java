@@ -186,7 +186,7 @@ class NodeFaultsTest {
     void movesAreKnownByTheirNames() {
         assertEquals(
                 List.of(
-                        "deliver", "timer", "task", "next", "hold", "command", "split-write", "join-writes",
+                        "deliver", "timer", "task", "next", "command", "split-write", "join-writes",
                         "chunk-response", "lose-datagram", "crash", "power-loss", "crash-point", "power-loss-point",
                         "recover", "cut", "split", "heal", "sever", "reset", "cut-off", "disconnect", "drop",
                         "duplicate", "exception", "storage", "skew", "corrupt", "service", "fail-call",

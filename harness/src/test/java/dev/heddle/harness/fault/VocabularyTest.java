@@ -74,6 +74,8 @@ class VocabularyTest {
             new Postpone(new StepId("n1/worker", "start", 2), 40),
             new Preempt("n1/cache", "Cache.java:41", 1),
             new Preempt("n1", "Cache.java:41", 3),
+            new Preempt("n1", "Cache.java:41", 1, 1),
+            new Preempt("n1", "Cache.java:41", 3, 2),
             new At(2_000_000, new Preempt("n1", "Cache.java:41", 1)),
             new SpuriousWakeup("n1/cache", "Cache.java:41", 2),
             new Shutdown("n1"),

@@ -93,7 +93,7 @@ class PreemptionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"preempt n1", "preempt n1 in A.java:1", "preempt n1 at A.java:1 2", "hold n1 for 5s",
-        "hold n1 5ms"})
+        "hold n1 5ms", "preempt n1 at A.java:1 for two steps", "spurious-wakeup n1 at A.java:1 for 1 step"})
     void malformedLinesAreRefused(String line) {
         assertThrows(IllegalArgumentException.class, () -> Faults.VOCABULARY.parse(line));
     }
@@ -144,6 +144,7 @@ class PreemptionTest {
         RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(new Timing(model, Latency.DATACENTER));
         FuzzSettings settings = new FuzzSettings(TARGET.workload(), 2, 8, Set.of(), Map.of());
         int finds = 0;
+        boolean resumedEarly = false;
         try (Coordinator search = new Coordinator(TARGET, TARGET.invariants(), options);
                 Replayer replayer = new Replayer(TARGET, TARGET.invariants(), options)) {
             for (int i = 0; i < 150; i++) {
@@ -156,6 +157,7 @@ class PreemptionTest {
                     Header header = Header.of("racy", 1, search.world().seed()).withTiming(options.timing());
                     String text = ScheduleFormat.write(new Schedule(header, search.events()));
                     assertTrue(text.contains("preempt n1 at Counter.java:7"), text);
+                    resumedEarly |= text.contains(" for 1 step");
                     trace.clear();
                     Schedule read = ScheduleFormat.parse(text, "find", Faults.VOCABULARY);
                     assertEquals(outcome, replayer.strict(read, new TraceWriter(trace::add)).outcome(), text);
@@ -166,5 +168,6 @@ class PreemptionTest {
             }
         }
         assertTrue(finds > 0);
+        assertEquals(model == Timing.Model.SIMULATED, resumedEarly);
     }
 }

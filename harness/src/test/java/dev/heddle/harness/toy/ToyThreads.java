@@ -3,7 +3,6 @@ package dev.heddle.harness.toy;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Resumption;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.scheduler.Granularity;
 import dev.heddle.harness.scheduler.Site;
@@ -40,7 +39,7 @@ public final class ToyThreads {
                         new Site(place, "", true, Granularity.MEMORY), null, Preemptions.Sharing.SHARED), () -> true)) {
             preempted++;
             try {
-                suspend(resume -> world.port().ready(new Resumption(owner, place), resume));
+                suspend(resume -> world.preemptions().suspend(owner, place, resume));
             } finally {
                 preempted--;
             }

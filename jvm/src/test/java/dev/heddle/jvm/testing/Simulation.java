@@ -13,7 +13,7 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.Profile;
-import dev.heddle.harness.strategy.RandomPreemptions;
+import dev.heddle.harness.strategy.RoundInterleaving;
 import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.world.TargetSystem;
@@ -41,6 +41,7 @@ public final class Simulation implements Target {
     private final List<String> nodes;
     private final List<String> events = new ArrayList<>();
     private boolean preempts;
+    private int execution;
     private boolean traces;
 
     /** The code of a thread. */
@@ -67,7 +68,13 @@ public final class Simulation implements Target {
 
     /** Preempts the program at random places, as a search does. */
     public Simulation withPreemptions() {
+        return withPreemptions(0);
+    }
+
+    /** Preempts the program as often as the execution with the given number would. */
+    public Simulation withPreemptions(int number) {
         preempts = true;
+        execution = number;
         return this;
     }
 
@@ -162,10 +169,10 @@ public final class Simulation implements Target {
         return new Processes(world, unchecked(main), main.getClass().getClassLoader());
     }
 
-    private static Strategy preempting(Strategy strategy, Rng rng) {
+    private Strategy preempting(Strategy strategy, Rng rng) {
         return world -> {
             if (world.deliveries() == 0) {
-                world.preemptions().search(new RandomPreemptions(world, Profile.draw(0, rng).preemptionRate(), rng));
+                world.preemptions().search(new RoundInterleaving(world, Profile.draw(execution, rng), rng));
             }
             return strategy.choose(world);
         };

@@ -1,0 +1,128 @@
+package dev.heddle.harness.strategy;
+
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.scheduler.ChoicePoint;
+import dev.heddle.harness.scheduler.Scheduler;
+import dev.heddle.harness.scheduler.Survey;
+import dev.heddle.harness.world.Preemptions;
+import dev.heddle.harness.world.World;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The thread interleaving in one round of a scenario. As in a test, a {@link Scheduler} chooses at each shared access
+ * whether the code continues, and after each step whether preempted code resumes. Latencies order all other steps.
+ *
+ * <p>A scenario has no single default schedule to survey in advance, but it repeats its work. So the round is surveyed
+ * as it runs, and a new scheduler takes over whenever the number of near misses has doubled.
+ */
+public final class RoundInterleaving implements Preemptions.Preemptor {
+    private record Wait(long sinceNanos, Pending resumption) {}
+
+    private final World world;
+    private final double rate;
+    private final Rng rng;
+    private final Survey survey = new Survey();
+    private final DelayBudget budget = new DelayBudget();
+
+    /** The preemptions that have not been charged to the budget yet, oldest first. */
+    private final Deque<Wait> waits = new ArrayDeque<>();
+
+    /** The preemptions so far at each near miss. All other operations share the empty location. */
+    private final Map<String, Integer> preemptionsAt = new HashMap<>();
+    private final double maxPerLocation;
+    private int preemptionsLeft;
+
+    private int nearMisses;
+    private Scheduler scheduler;
+
+    /** The operation at which the running code has just been preempted, and the point that runs instead; or null. */
+    private ChoicePoint preempted;
+    private ChoicePoint successor;
+
+    public RoundInterleaving(World world, Profile profile, Rng rng) {
+        this.world = world;
+        this.rng = rng;
+        rate = profile.preemptionRate();
+        preemptionsLeft = rate == 0 ? 0 : Math.min(profile.size(), Profile.MAX_PREEMPTIONS);
+        maxPerLocation = rate * preemptionsLeft;
+    }
+
+    @Override
+    public boolean isActive() {
+        return preemptionsLeft > 0;
+    }
+
+    @Override
+    public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
+        int occurrence = world.preemptions().countInStep(operation);
+        boolean nearMiss = operation.sharing() == Preemptions.Sharing.CONFLICTING;
+        if (operation.sharing() != Preemptions.Sharing.NONE) {
+            Surveys.add(operation, world, survey);
+        }
+        if (scheduler == null || nearMiss && ++nearMisses >= Profile.MIN_SIZE && Integer.bitCount(nearMisses) == 1) {
+            scheduler = Profile.turn(rng.nextInt(Profile.MAX_SIZE)).scheduler(survey, rng);
+        }
+        String location = nearMiss ? operation.site().location() : "";
+        if (!isActive() || preemptionsAt.getOrDefault(location, 0) >= maxPerLocation
+                || !nearMiss && !isSampled(operation, occurrence) || !world.model().hasWorkSoon() || !mayDelay()) {
+            return false;
+        }
+        ChoicePoint own = Surveys.choicePoint(operation, world);
+        ChoicePoint chosen = scheduler.choose(Stream.concat(Stream.of(own), enabledPoints()).toList());
+        if (chosen == own || !world.preemptions().insertBeforeStep(
+                new Preempt(operation.owner().name(), operation.site().location(), occurrence), canStop)) {
+            return false;
+        }
+        preemptionsLeft--;
+        preemptionsAt.merge(location, 1, Integer::sum);
+        preempted = own;
+        successor = chosen;
+        return true;
+    }
+
+    /** Admits some operations that are not known to race, because a race may be possible only on the first access. */
+    private boolean isSampled(Preemptions.Reached operation, int occurrence) {
+        boolean routine = operation.sharing() == Preemptions.Sharing.NONE;
+        return !routine && operation.site().writes() || rng.chance(routine ? Profile.ROUTINE / occurrence : rate);
+    }
+
+    private boolean mayDelay() {
+        while (!waits.isEmpty() && !waits.element().resumption().isQueued()) {
+            Wait ended = waits.remove();
+            budget.spend(ended.sinceNanos(), Math.min(SimulatedTime.dueNanos(ended.resumption()),
+                    ended.sinceNanos() + SimulatedTime.STALL_NANOS));
+        }
+        return budget.allowsStall(world.nowNanos());
+    }
+
+    private Stream<ChoicePoint> enabledPoints() {
+        Stream<Pending> steps = world.simulated()
+                ? world.time().dueBy(world.nowNanos() + SimulatedTime.STALL_NANOS).stream()
+                : IntStream.range(0, world.model().choices()).mapToObj(world.model()::choice);
+        return steps.map(Pending::choicePoint);
+    }
+
+    @Override
+    public Pending resumesEarly(List<Pending> waiting) {
+        if (preempted != null) {
+            Pending newest = waiting.get(waiting.size() - 1);
+            newest.resumes(preempted);
+            waits.add(new Wait(world.nowNanos(), newest));
+            preempted = null;
+        } else {
+            List<ChoicePoint> enabled = enabledPoints().toList();
+            successor = scheduler == null || enabled.isEmpty() ? null : scheduler.choose(enabled);
+        }
+        return waiting.stream().filter(step -> step.choicePoint() == successor).findFirst().orElse(null);
+    }
+}
