@@ -37,7 +37,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     /** The preemptions that have not been charged to the budget yet, oldest first. */
     private final Deque<Wait> waits = new ArrayDeque<>();
 
-    /** The preemptions so far at each near miss. All other operations share the empty location. */
+    /** The preemptions so far at each location that may race. All other operations share the empty location. */
     private final Map<String, Integer> preemptionsAt = new HashMap<>();
     private final double maxPerLocation;
     private int preemptionsLeft;
@@ -66,15 +66,19 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
         int occurrence = world.preemptions().countInStep(operation);
         boolean nearMiss = operation.sharing() == Preemptions.Sharing.CONFLICTING;
-        if (operation.sharing() != Preemptions.Sharing.NONE) {
+        boolean shared = operation.sharing() != Preemptions.Sharing.NONE;
+        if (shared) {
             Surveys.add(operation, world, survey);
         }
         if (scheduler == null || nearMiss && ++nearMisses >= Profile.MIN_SIZE && Integer.bitCount(nearMisses) == 1) {
             scheduler = Profile.turn(rng.nextInt(Profile.MAX_SIZE)).scheduler(survey, rng);
         }
-        String location = nearMiss ? operation.site().location() : "";
-        if (!isActive() || preemptionsAt.getOrDefault(location, 0) >= maxPerLocation
-                || !nearMiss && !isSampled(operation, occurrence) || !world.model().hasWorkSoon() || !mayDelay()) {
+        boolean mayRace = nearMiss || shared && operation.site().writes();
+        String location = mayRace ? operation.site().location() : "";
+        // Some other operations are admitted as well, because a race may be possible only on the first access.
+        boolean admitted = preemptionsAt.getOrDefault(location, 0) < (mayRace ? maxPerLocation : Profile.MAX_DEPTH)
+                && (mayRace || rng.chance(shared ? rate : Profile.ROUTINE / occurrence));
+        if (!admitted || !isActive() || !world.model().hasWorkSoon() || !mayDelay()) {
             return false;
         }
         ChoicePoint own = Surveys.choicePoint(operation, world);
@@ -88,12 +92,6 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         preempted = own;
         successor = chosen;
         return true;
-    }
-
-    /** Admits some operations that are not known to race, because a race may be possible only on the first access. */
-    private boolean isSampled(Preemptions.Reached operation, int occurrence) {
-        boolean routine = operation.sharing() == Preemptions.Sharing.NONE;
-        return !routine && operation.site().writes() || rng.chance(routine ? Profile.ROUTINE / occurrence : rate);
     }
 
     private boolean mayDelay() {
