@@ -35,7 +35,7 @@ public record Shard(int number, int of) {
                 .toList();
     }
 
-    /** Returns true if there are other shards. */
+    /** Returns true if the run is split into several shards. */
     public boolean isShard() {
         return of > 1;
     }

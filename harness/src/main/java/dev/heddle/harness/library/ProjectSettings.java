@@ -31,10 +31,10 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
             List.of("include", "exclude", "failOnRaces", "acceptRaces", "postgres", "postgresScripts", "network");
 
     /**
-     * The server that existing tests expect at a fixed address.
+     * The database server that existing tests expect at a fixed address.
      *
-     * @param url empty if there is none
-     * @param scripts the names of resources or files
+     * @param url the JDBC URL, or empty if no database is configured
+     * @param scripts the initialization scripts, as resource names or file paths
      */
     public record LocalDatabase(String url, List<String> scripts) {}
 

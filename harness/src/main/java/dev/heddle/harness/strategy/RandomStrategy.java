@@ -16,7 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A strategy that starts every node, then draws a {@link Move} by its weight, and one of that move's actions. */
+/** A strategy that starts every node, then makes a weighted choice of a {@link Move} and picks one of its actions. */
 public final class RandomStrategy implements Strategy {
     private final Rng rng;
     private final FaultTurns turns;

@@ -47,7 +47,7 @@ final class ActCommands {
                         List.of(), this::forget),
                 new DebuggerCommand(List.of("save"), "save FILE",
                         "save the events up to the current step as a schedule",
-                        List.of("The schedule is replayed strictly before it is written."), this::save));
+                        List.of("The schedule is replayed in strict mode before it is written."), this::save));
     }
 
     /** Performs the event that a line describes. */

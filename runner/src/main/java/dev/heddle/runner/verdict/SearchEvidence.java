@@ -94,9 +94,9 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> onlyErrors() {
         return when(tally.replies() > 0 && statistics().texts(Topic.SERVED).isEmpty(),
-                "the application served no clients: all " + Quantity.of(tally.replies(), "reply", "replies")
+                "no client request succeeded: all " + Quantity.of(tally.replies(), "reply", "replies")
                         + " were errors or redirects, such as HTTP 404 or 302; send a request that succeeds, or add"
-                        + " Property.staysAvailable for an explanation");
+                        + " Property.staysAvailable to see why");
     }
 
     private Optional<String> ignoredCommands() {
@@ -104,7 +104,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
                 && statistics().count(ExecutionEnd.FAILURE) == 0,
                 "the application handled none of the " + Quantity.of(tally.commands(), "command") + "; check that their"
                         + " receiver is running and accepts them, or add Property.repliesToEachCommand"
-                        + " for an explanation");
+                        + " to see why");
     }
 
     private Optional<String> nothingToCheck() {

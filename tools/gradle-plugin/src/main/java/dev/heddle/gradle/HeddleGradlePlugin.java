@@ -35,7 +35,7 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
             TaskProvider<Test> heddleTest = project.getTasks().register(TASK, Test.class, task -> {
                 build.enclose(task);
                 task.setGroup("verification");
-                task.setDescription("Runs the tests in many schedules, and explains those that are flaky.");
+                task.setDescription("Runs the tests under many schedules, and explains why flaky tests fail.");
             });
             // The build script may configure the two tasks in any order.
             project.afterEvaluate(evaluated -> heddleTest.configure(task -> configure(project, task)));

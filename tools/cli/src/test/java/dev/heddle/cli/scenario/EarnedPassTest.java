@@ -46,9 +46,9 @@ class EarnedPassTest {
             handlesAFailedFuture      | 0 | no violation
             handlesAFailedTask        | 0 | no violation
             oneOfTwoFails             | 2 | worker did not come up
-            servesOnlyErrors          | 2 | the application served no clients
-            findsNoPage               | 2 | the application served no clients
-            onlyRedirects             | 2 | the application served no clients
+            servesOnlyErrors          | 2 | no client request succeeded
+            findsNoPage               | 2 | no client request succeeded
+            onlyRedirects             | 2 | no client request succeeded
             findsSomePages            | 0 | no violation
             acceptsButNeverAnswers    | 2 | the application handled none of
             exitsAfterItsWork         | 0 | no violation
