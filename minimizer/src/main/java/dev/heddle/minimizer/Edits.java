@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** The changes to a list of events from which the minimizer and the narrator build their candidates. */
-public final class Edits {
+/** The changes to a list of events from which candidates are built. */
+final class Edits {
     private Edits() {}
 
     /**
      * Returns the events except those at the given indices. Removing a preemption also removes the delay of its resume
      * step, and later resumptions at its location are renumbered.
      */
-    public static List<Event> without(List<Event> events, IntPredicate removed) {
+    static List<Event> without(List<Event> events, IntPredicate removed) {
         List<Event> kept = IntStream.range(0, events.size()).filter(removed.negate()).mapToObj(events::get).toList();
         return Waits.renumbered(events, kept);
     }
 
     /** Returns a copy of the list with the event at the given index replaced. */
-    public static List<Event> replacing(List<Event> events, int index, Event... replacements) {
+    static List<Event> replacing(List<Event> events, int index, Event... replacements) {
         List<Event> changed = new ArrayList<>(events);
         changed.remove(index);
         changed.addAll(index, List.of(replacements));
@@ -29,7 +29,7 @@ public final class Edits {
     }
 
     /** Returns the timed events, delaying those from the given index onward. */
-    public static List<Event> shifted(List<Event> events, int from, long nanos) {
+    static List<Event> shifted(List<Event> events, int from, long nanos) {
         List<Event> moved = new ArrayList<>(events);
         moved.subList(from, moved.size()).replaceAll(event -> new At(event.atNanos() + nanos, At.plain(event)));
         return moved;

@@ -19,6 +19,11 @@ public interface Experiment extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns the number of steps of the last candidate if it passed, and not just by ending early; otherwise 0. */
+    default long passingSteps() {
+        return 0;
+    }
+
     /**
      * Runs a new random execution, as the fuzzer does, up to the first violation.
      *

@@ -4,6 +4,8 @@ import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,13 +29,14 @@ public final class LocalSearch {
     private final Violation original;
     private final MinimizerOptions options;
     private final BooleanSupplier cancelled;
-    private final Budget budget = new Budget();
     /** The candidates tried since the last improvement that did not reproduce the violation. */
     private final Set<Candidate> rejected = new HashSet<>();
+    private final Map<Schedule, Long> passed = new HashMap<>();
     private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
     private volatile Execution best;
     private volatile long replays;
     private long attemptsWithoutGain;
+    private long stepsWithoutGain;
     private int sizeAtLastGain;
 
     LocalSearch(Experiment experiment, Execution start, MinimizerOptions options, BooleanSupplier cancelled) {
@@ -45,12 +48,13 @@ public final class LocalSearch {
         sizeAtLastGain = Size.total(start);
     }
 
-    /** Minimizes an execution on the calling thread, without confirming the result. */
-    public static Execution minimize(Experiment experiment, Execution start) {
+    /** Minimizes an execution on the calling thread, without timing it or confirming the result. */
+    public static Minimized minimize(Experiment experiment, Execution start) {
         return new LocalSearch(experiment, start, MinimizerOptions.DEFAULT, () -> false).run();
     }
 
-    Execution run() {
+    Minimized run() {
+        Execution start = best;
         Header header = best.schedule().header();
         Rng rng = new Rng(header.seed());
         Mutations mutations = new Mutations(best.nodes(), options.faults(), rng);
@@ -71,7 +75,11 @@ public final class LocalSearch {
                 current = variant;
             }
         }
-        return reduce(best, Tidying::of);
+        Execution result = reduce(best, Tidying::of);
+        boolean oneMinimal = isOneMinimal();
+        return new Minimized(start, result, replays, 0, oneMinimal,
+                isExhausted() && !oneMinimal ? Minimized.Ending.STEPS : Minimized.Ending.DONE,
+                List.copyOf(otherViolations.values()), passed);
     }
 
     /**
@@ -123,6 +131,9 @@ public final class LocalSearch {
         if (result == null) {
             rejected.add(candidate);
             experiment.equivalentMatchings().forEach(other -> rejected.add(new Candidate(candidate.schedule(), other)));
+            if (experiment.passingSteps() > 0) {
+                passed.put(candidate.schedule(), experiment.passingSteps());
+            }
         }
         return result;
     }
@@ -130,7 +141,8 @@ public final class LocalSearch {
     /** Runs an execution, and returns it if it reproduces the violation. Records other violations. */
     private Execution judge(Supplier<Execution> run) {
         replays++;
-        budget.chargeReplay(best.length() + (best.simulated() ? Tuning.START_STEPS : 0));
+        stepsWithoutGain +=
+                Math.min(best.length() + (best.simulated() ? Tuning.START_STEPS : 0), Tuning.MAX_REPLAY_STEPS);
         Execution result;
         try {
             result = run.get();
@@ -145,8 +157,9 @@ public final class LocalSearch {
             if (sizeAtLastGain - Size.total(best) >= Math.max(1, sizeAtLastGain / Tuning.GAIN_DIVISOR)) {
                 sizeAtLastGain = Size.total(best);
                 attemptsWithoutGain = 0;
-                budget.renew();
+                stepsWithoutGain = 0;
                 rejected.clear();
+                passed.clear();
             }
         }
         return result;
@@ -158,19 +171,19 @@ public final class LocalSearch {
         // Without deliveries to rearrange, mutations are far less likely to shrink the schedule.
         long steps = best.simulated() ? Tuning.RETIMING_STEPS : Tuning.REDUCTION_STEPS / 2;
         return attemptsWithoutGain < options.effort() * Tuning.MUTATIONS * length * length * length
-                && budget.steps() < options.effort() * steps && !isOver();
+                && stepsWithoutGain < options.effort() * steps && !isOver();
     }
 
     private boolean isOver() {
         return isExhausted() || cancelled.getAsBoolean();
     }
 
-    boolean isExhausted() {
-        return budget.steps() >= options.effort() * Tuning.REDUCTION_STEPS;
+    private boolean isExhausted() {
+        return stepsWithoutGain >= options.effort() * Tuning.REDUCTION_STEPS;
     }
 
     /** Returns true if all single removals from the result were tried, and none of them reproduces the violation. */
-    boolean isOneMinimal() {
+    private boolean isOneMinimal() {
         return IntStream.range(0, best.events().size()).boxed().flatMap(index -> Reductions.single(best, index))
                 .allMatch(rejected::contains);
     }
@@ -183,10 +196,5 @@ public final class LocalSearch {
     /** Returns the number of replays so far. Any thread may call this. */
     long replays() {
         return replays;
-    }
-
-    /** Returns the first execution for each other violation. */
-    List<Execution> otherViolations() {
-        return List.copyOf(otherViolations.values());
     }
 }

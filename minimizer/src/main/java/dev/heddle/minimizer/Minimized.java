@@ -1,6 +1,8 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.schedule.Schedule;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The result of minimizing a schedule.
@@ -10,6 +12,7 @@ import java.util.List;
  * @param replays the number of candidates that were replayed
  * @param oneMinimal true if no single event, and no fault together with the event that ends it, can be removed
  * @param others one execution for each additional violation found
+ * @param passed the last candidates that passed, with their numbers of steps, for the result's {@link Neighborhood}
  */
 public record Minimized(
         Execution start,
@@ -18,7 +21,8 @@ public record Minimized(
         long nanos,
         boolean oneMinimal,
         Ending ending,
-        List<Execution> others) {
+        List<Execution> others,
+        Map<Schedule, Long> passed) {
     /** The reason minimization ended. */
     public enum Ending {
         /** The minimizer ran to completion. */
@@ -29,9 +33,5 @@ public record Minimized(
         STEPS,
         /** {@link Minimizer#stop} was called. */
         STOPPED
-    }
-
-    public Minimized {
-        others = List.copyOf(others);
     }
 }

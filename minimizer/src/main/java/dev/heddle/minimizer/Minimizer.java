@@ -48,18 +48,17 @@ public final class Minimizer {
     public Minimized run(Schedule schedule) {
         long startNanos = clock.getAsLong();
         Execution start = reproduce(schedule);
-        Execution result = withExperiment(experiment -> {
+        Minimized result = withExperiment(experiment -> {
             search = new LocalSearch(experiment, start, options, () -> isCancelled(startNanos));
             return search.run();
         });
         // Confirming the result starts the target twice, which takes seconds for a cluster.
         if (ending != Ending.TIME) {
-            confirm(result);
+            confirm(result.execution());
         }
-        boolean oneMinimal = search.isOneMinimal();
-        boolean cutShort = ending == Ending.DONE && search.isExhausted() && !oneMinimal;
-        return new Minimized(start, result, search.replays() + confirmations, clock.getAsLong() - startNanos,
-                oneMinimal, cutShort ? Ending.STEPS : ending, search.otherViolations());
+        return new Minimized(start, result.execution(), result.replays() + confirmations,
+                clock.getAsLong() - startNanos, result.oneMinimal(), ending == Ending.DONE ? result.ending() : ending,
+                result.others(), result.passed());
     }
 
     /** Asks the minimizer to stop, keeping the smallest execution so far. Any thread may call this. */
@@ -114,8 +113,8 @@ public final class Minimizer {
     }
 
     /** Runs a task with a new experiment on a new thread, and reports the progress until the task ends. */
-    private Execution withExperiment(Function<Experiment, Execution> task) {
-        FutureTask<Execution> future = new FutureTask<>(() -> {
+    private <T> T withExperiment(Function<Experiment, T> task) {
+        FutureTask<T> future = new FutureTask<>(() -> {
             try (Experiment experiment = experiments.get()) {
                 return task.apply(experiment);
             }

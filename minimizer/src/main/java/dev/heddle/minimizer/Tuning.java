@@ -1,12 +1,14 @@
 package dev.heddle.minimizer;
 
+import java.util.List;
+
 /** All numeric constants of the minimizer. Keep the table in docs/search.md in sync. */
 public final class Tuning {
     /** The cost of starting a system in simulated time, in steps. */
-    public static final long START_STEPS = 1_500;
+    static final long START_STEPS = 1_500;
     /** The additional cost of starting servers, such as a database. */
     public static final long SERVER_START_STEPS = 60_000;
-    /** The cap on the cost of one replay, so that the budget allows several replays of a very long execution. */
+    /** The maximum cost charged for one replay, and the step limit of a {@link Neighborhood}. */
     static final long MAX_REPLAY_STEPS = 100_000;
     /** Minimization ends after this many steps without improvement. Mutation may use half of this budget. */
     static final long REDUCTION_STEPS = 2_000_000;
@@ -28,8 +30,10 @@ public final class Tuning {
     static final int MIN_CLUSTER = 3;
     /** The length to which postponements are stretched, and the longest gap that a mutation draws. */
     static final int LONG_WAIT_MICROS = 10_000;
-    /** The number of longest postponements that are tried in pairs. Its square is the number tried alone. */
-    public static final int LONGEST_WAITS = 4;
+    /** The number of events of a kind that are tried if all would be too many: the last ones, or the longest waits. */
+    public static final int BREADTH = 4;
+    /** The delays of the last fault or command in a neighborhood. */
+    static final List<Integer> DELAY_MILLIS = List.of(1, 10, 100, 1_000, 10_000, 60_000);
     /** The number of events in the cache of recovery phases. It does not affect results. */
     public static final int CACHED_EVENTS = 200_000;
 

@@ -31,8 +31,8 @@ final class Waits {
         Stream<StepId> postponed = postponements(events).sorted(Comparator.comparingInt(Postpone::micros).reversed())
                 .map(Postpone::step);
         List<StepId> steps = Stream.concat(postponed, resumptions(events).keySet().stream()).distinct()
-                .limit(Tuning.LONGEST_WAITS * Tuning.LONGEST_WAITS).toList();
-        List<StepId> paired = steps.stream().limit(Tuning.LONGEST_WAITS).toList();
+                .limit(Tuning.BREADTH * Tuning.BREADTH).toList();
+        List<StepId> paired = steps.stream().limit(Tuning.BREADTH).toList();
         return Stream.concat(steps.stream().map(List::of), paired.stream()
                 .flatMap(one -> paired.stream().filter(other -> other != one).map(other -> List.of(one, other))))
                 .map(kept -> Candidate.of(current, only(events, kept)));

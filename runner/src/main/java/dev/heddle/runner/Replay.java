@@ -18,6 +18,7 @@ import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.verdict.Verdict;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -67,7 +68,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
 
         /** Explains the violation, if there is one. */
         public Explanation explanation(ResolvedTarget target) {
-            return outcome instanceof Outcome.Violated end ? target.explanation(executed, end.violation())
+            return outcome instanceof Outcome.Violated end ? target.explanation(executed, end.violation(), Map.of())
                     : Explanation.NONE;
         }
 

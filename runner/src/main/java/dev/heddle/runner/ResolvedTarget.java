@@ -20,7 +20,9 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Narrator;
 import dev.heddle.report.explanation.Replays;
+import dev.heddle.report.explanation.TargetReplays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -152,16 +154,17 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return Replay.recording(schedule).run(ofSize(schedule.header().nodes()), invariants()).record();
     }
 
-    /** Explains the violation in a schedule. If that fails, the explanation says why. */
-    public Explanation explanation(Schedule schedule, Violation violation) {
+    /** {@linkplain Narrator#tell Explains} the violation in a schedule. If that fails, the explanation says why. */
+    public Explanation explanation(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
         Heartbeat heartbeat = new Heartbeat();
         int nodes = schedule.header().nodes();
         try {
             return HangGuard.replaying(schedule, () -> {
                 try (Replayer own = replayer(ofSize(nodes));
                         Replayer right = withoutBugs(nodes).map(this::replayer).orElse(null)) {
-                    return Narrator.tell(Replays.of(own, heartbeat),
-                            right == null ? null : Replays.of(right, heartbeat), schedule, violation);
+                    Replays fixed = right == null ? null : new TargetReplays(right.coordinator(), heartbeat);
+                    return Narrator.tell(
+                            new TargetReplays(own.coordinator(), heartbeat), fixed, schedule, violation, passed);
                 }
             }, heartbeat);
         } catch (HookError | RuntimeException failed) {

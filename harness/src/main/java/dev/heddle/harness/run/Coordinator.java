@@ -16,6 +16,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.RecoveryPhaseStrategy;
+import dev.heddle.harness.strategy.ScheduleReplay;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.workload.WorkloadSample;
 import dev.heddle.harness.world.TargetSystem;
@@ -257,6 +258,12 @@ public final class Coordinator implements AutoCloseable {
     /** Returns the reason why the last execution ended. */
     public ExecutionEnd end() {
         return end;
+    }
+
+    /** Returns true if the last execution, a replay, ran in full, and all its checks held. */
+    public boolean passed(ScheduleReplay replay) {
+        return end != ExecutionEnd.FAILURE && end != ExecutionEnd.DELIVERY_LIMIT && undecided().isEmpty()
+                && world.readiness().reached() && !replay.skippedCommandOrFault();
     }
 
     /** Returns the world of the current execution, or of the last one until the next begins. */

@@ -174,6 +174,11 @@ public final class ScheduleReplay implements Strategy {
         return List.copyOf(skipped);
     }
 
+    public boolean skippedCommandOrFault() {
+        return skipped.stream().map(number -> At.plain(events.get(number - 1)))
+                .anyMatch(event -> event instanceof Event.External && !event.isRepair());
+    }
+
     /** Returns the number of events processed so far, including skipped and impossible ones. */
     public int reached() {
         return next;

@@ -3,6 +3,7 @@ package dev.heddle.minimizer.engine;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.external.Command;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
@@ -49,6 +50,7 @@ public final class EngineExperiment implements Experiment {
     private final Watchdog watchdog = new Watchdog(Thread.currentThread(), heartbeat);
     private final FreshExecutions fresh;
     private GuidedReplay replay;
+    private long passingSteps;
     private Predicate<Command> plausible = command -> true;
 
     /**
@@ -100,13 +102,26 @@ public final class EngineExperiment implements Experiment {
     public Execution run(Candidate candidate) {
         Header header = candidate.schedule().header();
         replay = new GuidedReplay(candidate);
+        passingSteps = 0;
         if (!commands(candidate.schedule()).allMatch(plausible)) {
             return null;
         } else if (header.timing().simulated()) {
-            return run(header, any -> ScheduleReplay.lenient(candidate.schedule().events()));
+            List<Event> events = candidate.schedule().events();
+            ScheduleReplay timed = ScheduleReplay.lenient(events);
+            Execution result = run(header, any -> timed);
+            Coordinator coordinator = coordinators.get(header.nodes());
+            // A candidate that ends at a fixed time may merely fail later.
+            boolean settles = !events.isEmpty() && At.plain(events.get(events.size() - 1)) instanceof Settle;
+            passingSteps = settles && coordinator != null && coordinator.passed(timed) ? causes.size() : 0;
+            return result;
         }
         Strategy skipping = recoveryPhases.skippingKnown(replay, header);
         return recoveryPhases.result(run(header, any -> skipping));
+    }
+
+    @Override
+    public long passingSteps() {
+        return passingSteps;
     }
 
     @Override

@@ -222,9 +222,9 @@ final class AnnotatedExecution implements StepListener {
         return notes(step).stream().anyMatch(note -> note.kind() == kind);
     }
 
-    /** Returns the name of a step in a test's default schedule, or null. */
-    StepId id(int step) {
-        return ids.get(step);
+    /** Returns the name of each step in a test's default schedule, or null. */
+    List<StepId> ids() {
+        return ids;
     }
 
     Creation origin(Event event) {

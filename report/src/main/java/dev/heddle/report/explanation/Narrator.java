@@ -1,21 +1,28 @@
 package dev.heddle.report.explanation;
 
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.World;
+import dev.heddle.minimizer.Neighborhood;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,9 +36,9 @@ import java.util.stream.Stream;
 /**
  * The generator of violation explanations, for scenarios, clusters and tests alike.
  *
- * <p>It records the execution with notes, looks for the {@linkplain NearestPass nearest passing execution}, chooses the
- * {@linkplain Relevance relevant} steps, and tests the timeouts among them. Each claim about another execution comes
- * from a replay.
+ * <p>It records the execution with notes, takes the nearest passing one from the minimizer's {@link Neighborhood},
+ * chooses the {@linkplain Relevance relevant} steps, and tests the timeouts among them. Each claim about another
+ * execution comes from a replay.
  */
 public final class Narrator {
     private static final int MAX_SETTINGS = 4;
@@ -58,8 +65,10 @@ public final class Narrator {
      * so, because the counterexample matters more than its explanation.
      *
      * @param withoutBugs replays the target without its seeded bugs; null if it has none
+     * @param passed the candidates that passed while the schedule was minimized, if it was
      */
-    public static Explanation tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation) {
+    public static Explanation tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation,
+            Map<Schedule, Long> passed) {
         try {
             AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
             Outcome outcome = replays.run(schedule, execution);
@@ -67,7 +76,7 @@ public final class Narrator {
                 return Explanation.untold(violation, "the execution has over " + Quantity.of(execution.size(), "step"));
             }
             return outcome instanceof Outcome.Violated end && end.violation().sameSignature(violation)
-                    ? new Narrator(replays, schedule, end, execution).explanation(withoutBugs)
+                    ? new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed)
                     : Explanation.untold(violation, "the violation does not occur when step recording is enabled");
         } catch (CancellationException cutShort) {
             return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
@@ -80,20 +89,29 @@ public final class Narrator {
     private FirstDifference difference(Replays withoutBugs) {
         try {
             return withoutBugs == null ? null : FirstDifference.between(failing,
-                    reruns(withoutBugs).describe(schedule.events()), String.join(", ", schedule.header().bugs()));
+                    record(withoutBugs, schedule), String.join(", ", schedule.header().bugs()));
         } catch (HookError | CancellationException unfit) {
             return null;
         }
     }
 
-    private Reruns reruns(Replays of) {
-        return new Reruns(of, schedule.header(), end.violation());
+    private Sentences record(Replays on, Schedule variant) {
+        AnnotatedExecution recorded = new AnnotatedExecution(on.monitor(end.violation().invariant()));
+        if (on.run(variant, recorded) instanceof Outcome.Unsupported) {
+            throw new CancellationException("a variant of the schedule cannot be controlled");
+        }
+        return new Sentences(recorded, end.violation());
     }
 
-    private Explanation explanation(Replays withoutBugs) {
+    private Explanation explanation(Replays withoutBugs, Map<Schedule, Long> passed) {
         Violation violation = end.violation();
-        Reruns variants = reruns(replays);
-        Optional<NearestPass.Found> pass = new NearestPass(variants, schedule.events(), failing, violation).find();
+        Neighborhood neighborhood = new Neighborhood(schedule, passed, replays::passes);
+        List<Integer> movable = Stream.iterate(execution.end(violation), step -> step >= 0, step -> step - 1)
+                .filter(step -> failing.of(step).weight() > 0).toList();
+        Optional<NearestPass.Found> pass = neighborhood.passing(execution.record(), movable, execution.ids())
+                .map(other -> new NearestPass(schedule.events(), failing, record(replays, other.schedule()), violation)
+                        .describe(other, variant -> record(replays, variant)))
+                .filter(Objects::nonNull).findFirst();
         FirstDifference difference = difference(withoutBugs);
         Relevance relevance = new Relevance(failing, execution.end(violation));
         relevance.require(end.liveness() ? -1 : execution.end(violation));
@@ -114,7 +132,7 @@ public final class Narrator {
         decisiveSetting(relevance.choose(Explanation.MAX_LINES)).ifPresent(ending::add);
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
                 .orElse("No similar passing execution was found"
-                        + (variants.isExhausted() ? " (search limit reached)." : ".")));
+                        + (neighborhood.isExhausted() ? " (search limit reached)." : ".")));
         Set<Integer> told = relevance.choose(Explanation.MAX_LINES - 1 - ending.size());
         return new Explanation(violation.headline(),
                 tellable(failing).mapToObj(step -> failing.line(step, told.contains(step))).toList(),
@@ -162,18 +180,37 @@ public final class Narrator {
         ToLongFunction<Note> mentions = setting -> Stream.of(setting.about().split("[.-]")).skip(1)
                 .filter(word -> word.length() > 3 && values.contains(word)).count();
         Set<String> paths = new HashSet<>();
-        Reruns reruns = reruns(replays);
         return IntStream.range(0, execution.size()).mapToObj(execution::notes).flatMap(List::stream)
                 .filter(note -> note.kind() == Kind.SETTING || note.kind() == Kind.DEFAULT_SETTING
                         && delays.contains(Sentences.duration(note.nanos()))
                         && mentions.applyAsLong(note) > 1)
                 .filter(setting -> setting.nanos() <= MAX_SETTING_NANOS && paths.add(setting.about()))
-                .sorted(Comparator.comparingLong(mentions).reversed()).limit(MAX_SETTINGS).map(setting -> {
-                    long nanos = setting.nanos();
-                    long longer = nanos * StepNotes.PROLONGATION;
-                    return !reruns.pass(schedule.events(), setting.about(), end.liveness() ? 0 : longer) ? null
-                            : "The setting " + setting.about() + " = " + Form.seconds(nanos) + " matters: with "
-                                    + Form.seconds(longer) + ", this schedule passes.";
-                }).filter(Objects::nonNull).findFirst();
+                .sorted(Comparator.comparingLong(mentions).reversed()).limit(MAX_SETTINGS)
+                .filter(this::passesIfExtended).findFirst()
+                .map(setting -> "The setting " + setting.about() + " = " + Form.seconds(setting.nanos())
+                        + " matters: with " + Form.seconds(setting.nanos() * StepNotes.PROLONGATION)
+                        + ", this schedule passes.");
+    }
+
+    private boolean passesIfExtended(Note setting) {
+        // The longer duration may only delay the violation, so the schedule is extended as well.
+        long nanos = end.liveness() ? 0 : 2 * setting.nanos() * StepNotes.PROLONGATION;
+        List<Event> events = new ArrayList<>(schedule.events());
+        if (events.get(events.size() - 1) instanceof At at && at.last()) {
+            events.set(events.size() - 1, at.event() instanceof Settle settle
+                    ? at.with(new Settle(settle.millis() + (int) TimeUnit.NANOSECONDS.toMillis(nanos)))
+                    : new At(at.nanos() + nanos, at.event()));
+        }
+        return replays.passes(new Schedule(schedule.header(), events), new StepListener() {
+            @Override
+            public void begins(World world) {
+                world.log().notes().begin(true, setting.about());
+            }
+
+            @Override
+            public void stepped(Action action, World world) {
+                world.log().notes().take();
+            }
+        });
     }
 }

@@ -1,8 +1,6 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.invariant.Monitor;
-import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
@@ -20,10 +18,5 @@ public interface Replays {
     /** Returns true if a schedule runs in full, and all its checks hold. */
     default boolean passes(Schedule schedule, StepListener listener) {
         return run(schedule, listener) instanceof Outcome.Passed;
-    }
-
-    /** Returns an implementation that replays schedules on a target. */
-    static Replays of(Replayer replayer, Heartbeat heartbeat) {
-        return new TargetReplays(replayer.coordinator(), heartbeat);
     }
 }

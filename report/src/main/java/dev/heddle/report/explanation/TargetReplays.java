@@ -2,24 +2,26 @@ package dev.heddle.report.explanation;
 
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.At;
+import dev.heddle.harness.external.End;
+import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.strategy.ScheduleReplay;
-import dev.heddle.minimizer.EventShape;
 import java.util.List;
 
 /**
  * A runner that replays schedules on a target. A variant must not pass only because it ends early, or skips a command
  * or a fault.
  */
-record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Replays {
+public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Replays {
     /** The maximum number of pending messages delivered after an untimed schedule ends. */
     private static final int MAX_ARRIVALS = 200;
+    /** A variant in simulated time runs this much longer, because its violation may merely occur later. */
+    private static final long OVERTIME_NANOS = 30_000_000_000L;
 
     @Override
     public Outcome run(Schedule schedule, StepListener listener) {
@@ -37,11 +39,15 @@ record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Re
 
     @Override
     public boolean passes(Schedule schedule, StepListener listener) {
-        ScheduleReplay replay = ScheduleReplay.lenient(schedule.events());
-        return run(schedule, replay, listener) instanceof Outcome.Passed && coordinator.undecided().isEmpty()
-                && coordinator.world().readiness().reached() && coordinator.end() != ExecutionEnd.DELIVERY_LIMIT
-                && replay.skipped().stream().map(number -> At.plain(schedule.events().get(number - 1)))
-                        .allMatch(event -> !EventShape.external(event) || event.isRepair());
+        ScheduleReplay replay = ScheduleReplay.lenient(schedule.events().stream().map(
+                event -> At.plain(event) instanceof End ? new At(event.atNanos() + OVERTIME_NANOS, new End()) : event)
+                .toList());
+        try {
+            run(schedule, replay, listener);
+            return coordinator.passed(replay);
+        } catch (HookError failed) {
+            return false;
+        }
     }
 
     @Override

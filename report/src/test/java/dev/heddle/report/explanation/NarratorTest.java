@@ -21,6 +21,7 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.Racy;
 import dev.heddle.minimizer.engine.Relay;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -63,9 +64,13 @@ class NarratorTest {
         try (Replayer own = new Replayer(target, target.invariants(), schedule.header());
                 Replayer right = new Replayer(withoutBug, withoutBug.invariants(), schedule.header())) {
             Outcome outcome = own.strict(schedule, StepListener.NONE).outcome();
-            return Narrator.tell(Replays.of(own, new Heartbeat()), Replays.of(right, new Heartbeat()), schedule,
-                    assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation());
+            return Narrator.tell(replays(own), replays(right), schedule,
+                    assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation(), Map.of());
         }
+    }
+
+    private static Replays replays(Replayer replayer) {
+        return new TargetReplays(replayer.coordinator(), new Heartbeat());
     }
 
     /** Asserts that each pattern is found in a line of the explanation. */
@@ -196,8 +201,8 @@ class NarratorTest {
         Relay target = Relay.of(2, 100);
         Schedule schedule = schedule(target, BOOT + commands("add 1"));
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
-            Explanation explanation = Narrator.tell(Replays.of(replayer, new Heartbeat()), null, schedule,
-                    Violation.of("limit", List.of("n1"), "too much"));
+            Explanation explanation = Narrator.tell(replays(replayer), null, schedule,
+                    Violation.of("limit", List.of("n1"), "too much"), Map.of());
             assertTells(explanation, "No explanation was found");
             assertEquals(List.of(), explanation.told());
         }
@@ -215,7 +220,7 @@ class NarratorTest {
             return Narrator.tell((variant, listener) -> {
                 Outcome outcome = replayer.lenient(variant, listener).outcome();
                 return variant.events().contains(Faults.VOCABULARY.parse(culprit)) ? end : outcome;
-            }, null, schedule, end.violation());
+            }, null, schedule, end.violation(), Map.of());
         }
     }
 
@@ -237,6 +242,12 @@ class NarratorTest {
             """)
     void passesIfAFaultIsChanged(String fault, String condition) {
         assertPassesIf(condition, blaming(fault, fault + "\nat 20s end"));
+    }
+
+    @Test
+    void passesWithoutACrashInAHandler() {
+        String crash = "crash n1 during deliver c1 -> n1 write #1 after write 1";
+        assertPassesIf("step 4 runs without a fault", blaming(crash, BOOT + "command c1 -> n1 write\n" + crash));
     }
 
     @Test

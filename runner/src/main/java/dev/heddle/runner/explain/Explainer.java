@@ -12,6 +12,7 @@ import dev.heddle.runner.RunContext;
 import dev.heddle.runner.save.RunFiles;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
@@ -34,9 +35,9 @@ public record Explainer(RunContext context, ResolvedTarget target, RunFiles file
     }
 
     /** Explains a violation, and notifies the listener immediately. */
-    public Explanation explain(Schedule schedule, Violation violation) {
-        Explanation explanation =
-                context.unlessStopped(() -> target.explanation(schedule, violation)).orElse(interrupted(violation));
+    public Explanation explain(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
+        Explanation explanation = context.unlessStopped(() -> target.explanation(schedule, violation, passed))
+                .orElse(interrupted(violation));
         context.listener().explained(explanation);
         return explanation;
     }

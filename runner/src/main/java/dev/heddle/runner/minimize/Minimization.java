@@ -94,7 +94,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         context.listener().begins("explaining " + progress.name + ".schedule");
         // The result is explained before it is verified, because the user is waiting, and a fresh JVM takes seconds.
         Explainer explainer = new Explainer(context, target, files);
-        Explanation explanation = explainer.explain(smallest.schedule(), smallest.violation());
+        Explanation explanation = explainer.explain(smallest.schedule(), smallest.violation(), minimized.passed());
         explainer.saveTrace(progress.name + ".trace", smallest.schedule(), explanation);
         List<MinimizedFailure.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {

@@ -20,6 +20,7 @@ import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verify.ReplayCheck;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** A failing execution of a scenario, with the results of the stages that it has completed. */
@@ -67,7 +68,7 @@ public final class ScenarioFailure implements Counterexample {
     @Override
     public void explain() {
         if (!shortened()) {
-            explanation = explainer.explain(failing.schedule(), violation());
+            explanation = explainer.explain(failing.schedule(), violation(), Map.of());
         }
     }
 

@@ -162,8 +162,8 @@ final class TestCounterexample implements Counterexample {
             remarks.add("It passes in the same schedule with another seed: the result depends on random numbers, or"
                     + " on hash iteration order.");
         }
-        explanation =
-                Narrator.tell(replays, null, interleaving.schedule(test), failing.failures().get(test).violation());
+        explanation = Narrator.tell(replays, null, interleaving.schedule(test),
+                failing.failures().get(test).violation(), replays.passed());
         failing.failedBefore(test).ifPresent(
                 first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
     }

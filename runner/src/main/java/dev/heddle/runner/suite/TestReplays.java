@@ -13,19 +13,23 @@ import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.LocalSearch;
+import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.Step;
 import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.explanation.Replays;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /** The replays of one test, for use by the minimizer and the narrator. */
 final class TestReplays implements Experiment, Replays {
     private final TestExecutor executor;
     private final String test;
+    private Map<Schedule, Long> passed = Map.of();
+    private boolean hasPassed;
     private long seed;
-    private boolean passed;
+    private long passingSteps;
 
     TestReplays(TestExecutor executor, String test) {
         this.executor = executor;
@@ -34,6 +38,11 @@ final class TestReplays implements Experiment, Replays {
 
     /** Returns true if the test passed under any schedule tried during minimization. */
     boolean hasPassed() {
+        return hasPassed;
+    }
+
+    /** Returns the minimizer's {@linkplain Minimized#passed passing candidates}. */
+    Map<Schedule, Long> passed() {
         return passed;
     }
 
@@ -41,9 +50,13 @@ final class TestReplays implements Experiment, Replays {
     Interleaving shortest(Trial failing) {
         seed = failing.interleaving().seed();
         Trial fixed = executor.replay(failing.interleaving().with(List.of()), test);
-        passed = fixed.passed(test);
-        return fixed.failedAs(failing, test) ? fixed.interleaving()
-                : withOneWait(Interleaving.of(LocalSearch.minimize(this, execution(failing)).schedule()), failing);
+        hasPassed = fixed.passed(test);
+        if (fixed.failedAs(failing, test)) {
+            return fixed.interleaving();
+        }
+        Minimized result = LocalSearch.minimize(this, execution(failing));
+        passed = result.passed();
+        return withOneWait(Interleaving.of(result.execution().schedule()), failing);
     }
 
     /**
@@ -57,7 +70,7 @@ final class TestReplays implements Experiment, Replays {
         }
         List<StepId> steps = new ArrayList<>();
         executor.replay(minimal, test, (action, world) -> {
-            if (action instanceof Pending step && steps.size() <= Tuning.LONGEST_WAITS
+            if (action instanceof Pending step && steps.size() <= Tuning.BREADTH
                     && (!steps.isEmpty() || wait.step().equals(step.id()))) {
                 steps.add(step.id());
             }
@@ -67,7 +80,8 @@ final class TestReplays implements Experiment, Replays {
     }
 
     private Execution execution(Trial trial) {
-        passed |= trial.passed(test);
+        hasPassed |= trial.passed(test);
+        passingSteps = trial.passed(test) ? trial.steps() : 0;
         Schedule schedule = trial.interleaving().schedule(test);
         return !trial.failed(test) ? null : new Execution(List.of(TestProgram.NODE), schedule,
                 trial.failures().get(test).violation(), Collections.nCopies(schedule.events().size(), Step.UNRELATED),
@@ -78,6 +92,11 @@ final class TestReplays implements Experiment, Replays {
     public Execution run(Candidate candidate) {
         // In a test, another seed would change the input instead of the latencies.
         return execution(executor.replay(Interleaving.of(candidate.schedule()).withSeed(seed), test));
+    }
+
+    @Override
+    public long passingSteps() {
+        return passingSteps;
     }
 
     @Override

@@ -188,7 +188,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
                         && v.violation().sameSignature(header.violation()), file + ": " + outcome);
                 TargetFactory factory = factory(header.target());
                 ExplanationFile.check(file, ResolvedTarget.open(() -> factory, header, "")
-                        .explanation(schedule, ((Outcome.Violated) outcome).violation()).lines());
+                        .explanation(schedule, ((Outcome.Violated) outcome).violation(), Map.of()).lines());
             }
             if (header.bugs().isEmpty()) {
                 continue;

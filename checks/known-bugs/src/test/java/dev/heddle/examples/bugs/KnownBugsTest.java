@@ -13,6 +13,7 @@ import dev.heddle.runner.ResolvedTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,7 +70,8 @@ class KnownBugsTest {
         Schedule schedule = ScheduleFormat.read(file, Faults.VOCABULARY);
         TargetFactory targets = SEARCH.targets(bug.scenario(), bug.affected());
         ExplanationFile.check(file,
-                ResolvedTarget.open(() -> targets, schedule.header(), "").explanation(schedule, end.violation())
+                ResolvedTarget.open(() -> targets, schedule.header(), "")
+                        .explanation(schedule, end.violation(), Map.of())
                         .lines());
     }
 }

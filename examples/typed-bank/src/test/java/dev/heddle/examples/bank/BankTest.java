@@ -128,7 +128,7 @@ class BankTest {
                     Outcome outcome = replayer.strict(schedule, (action, world) -> {}).outcome();
                     Outcome.Violated end = assertInstanceOf(Outcome.Violated.class, outcome, file + ": " + outcome);
                     ExplanationFile.check(file, ResolvedTarget.open(() -> TARGETS, schedule.header(), "")
-                            .explanation(schedule, end.violation()).lines());
+                            .explanation(schedule, end.violation(), Map.of()).lines());
                 }
             }
         }

@@ -1,0 +1,184 @@
+package dev.heddle.minimizer;
+
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.Postpone;
+import dev.heddle.harness.event.Preempt;
+import dev.heddle.harness.event.SpuriousWakeup;
+import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.external.Command;
+import dev.heddle.harness.fault.HandoverFault;
+import dev.heddle.harness.fault.Hold;
+import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Schedule;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The schedules that differ from a failing one by a single change. A candidate that passed during minimization is not
+ * replayed, but its steps still count, so that a later replay of the failure finds the same neighbors.
+ */
+public final class Neighborhood {
+    private final Schedule failing;
+    private final List<Event> events;
+    private final Map<Schedule, Long> passed;
+    private final BiPredicate<Schedule, StepListener> replay;
+    private long replays;
+    private long steps;
+
+    /** The kinds of change. The last two apply only to tests. */
+    public enum Change {
+        REMOVED, MILDER, LATER, REORDERED, POSTPONED, DEFAULT_SCHEDULE
+    }
+
+    /**
+     * A schedule with a change at an index.
+     *
+     * @param failing the most similar schedule that does not pass
+     */
+    public record Neighbor(Change change, int index, Schedule schedule, Schedule failing) {}
+
+    /**
+     * @param passed see {@link Minimized#passed}; empty if the schedule was not minimized
+     * @param replay returns true if a schedule passes
+     */
+    public Neighborhood(Schedule failing, Map<Schedule, Long> passed, BiPredicate<Schedule, StepListener> replay) {
+        this.failing = failing;
+        this.passed = passed;
+        this.replay = replay;
+        events = failing.events();
+    }
+
+    /**
+     * Returns the passing neighbors lazily, smallest change first.
+     *
+     * @param movable the steps of the failing execution that others may overtake, in the order in which to try them
+     * @param ids the name of each step in a test's default schedule, or null
+     */
+    public Stream<Neighbor> passing(ExecutionRecord execution, List<Integer> movable, List<StepId> ids) {
+        Predicate<Event> fault = event -> EventShape.external(event) && !event.faultFree() && !event.last()
+                && events.stream().map(At::plain).noneMatch(event::ends) && !(event instanceof Boot);
+        Stream<Stream<Neighbor>> small = Stream.of(
+                last(List.of(SpuriousWakeup.class::isInstance,
+                        event -> event instanceof Preempt preempt && preempt.location().contains(":"),
+                        Postpone.class::isInstance, event -> event instanceof Preempt || event instanceof Hold))
+                        .map(this::removed),
+                last(List.of(fault)).flatMap(this::milder),
+                last(List.of(fault, Command.class::isInstance)).limit(1).flatMap(this::later),
+                movable.stream().flatMap(step -> overtaken(execution, step, ids.get(step)))
+                        .limit(Tuning.MAX_REPLAY_STEPS / Tuning.START_STEPS));
+        Stream<Neighbor> large = ids.stream().anyMatch(Objects::nonNull) ? defaultSchedules()
+                : last(List.of(fault, Command.class::isInstance, Fire.class::isInstance,
+                        HandoverFault.class::isInstance)).map(this::removed);
+        // A large change nearly always passes, so it is tried even if the small ones have reached the limit.
+        return Stream.of(small.flatMap(kind -> kind), large).flatMap(neighbors -> {
+            replays = 0;
+            steps = 0;
+            return neighbors.toList().stream();
+        }).filter(this::passes).map(this::narrowed);
+    }
+
+    /** Returns true if no more neighbors are tried. Even a very long execution gets a few replays. */
+    public boolean isExhausted() {
+        return steps >= Tuning.MAX_REPLAY_STEPS && replays > Tuning.BREADTH;
+    }
+
+    /** Returns the indices of the last few events of each kind, latest first. */
+    private Stream<Integer> last(List<Predicate<Event>> kinds) {
+        return kinds.stream().flatMap(kind -> Stream.iterate(events.size() - 1, i -> i >= 0, i -> i - 1)
+                .filter(i -> kind.test(At.plain(events.get(i)))).limit(Tuning.BREADTH)).distinct();
+    }
+
+    private Neighbor removed(int index) {
+        return neighbor(Change.REMOVED, index, events.get(index) instanceof HandoverFault fault
+                ? Edits.replacing(events, index, fault.during())
+                : Edits.without(events, i -> i == index));
+    }
+
+    private Stream<Neighbor> milder(int index) {
+        return events.get(index).milderForms().stream()
+                .filter(form -> At.plain(form).getClass() == At.plain(events.get(index)).getClass())
+                .map(form -> neighbor(Change.MILDER, index, Edits.replacing(events, index, form)));
+    }
+
+    private Stream<Neighbor> later(int index) {
+        return Tuning.DELAY_MILLIS.stream().filter(any -> events.get(index) instanceof At)
+                .map(millis -> neighbor(Change.LATER, index, Edits.shifted(events, index, millis * 1_000_000L)));
+    }
+
+    /** Postpones a test's step or, in asynchronous time, lets the step's node handle something else first. */
+    private Stream<Neighbor> overtaken(ExecutionRecord execution, int step, StepId id) {
+        if (id != null) {
+            Event wait = new At(0, new Postpone(id, Tuning.LONG_WAIT_MICROS / 2));
+            return Stream.of(neighbor(Change.POSTPONED, 0, Edits.replacing(events, 0, wait, events.get(0))));
+        }
+        return step >= events.size() || events.get(step) instanceof At ? Stream.empty() : execution.messages().stream()
+                .filter(other -> other.sent() <= step && (other.ended() == 0 || other.ended() > step))
+                .map(ExecutionRecord.Message::delivery)
+                .filter(other -> !(other instanceof Fire) && !other.equals(events.get(step).delivery())
+                        && Event.nodeOf(other.owner()).equals(execution.steps().get(step).nodeName()))
+                .map(other -> neighbor(Change.REORDERED, step, Edits.replacing(
+                        Edits.without(events, i -> events.get(i).equals(other)), step, other, events.get(step))));
+    }
+
+    /** Returns a test's default schedule with the same seed, and with that of a search's first execution. */
+    private Stream<Neighbor> defaultSchedules() {
+        return Stream.of(failing.header(), failing.header().withSeed(0)).distinct()
+                .map(header -> new Schedule(header, events.stream().filter(Event::last).toList()))
+                .map(schedule -> new Neighbor(Change.DEFAULT_SCHEDULE, 0, schedule, failing));
+    }
+
+    /** Bisects a postponement that was added or removed, so that only adjacent steps swap order. */
+    private Neighbor narrowed(Neighbor found) {
+        boolean added = found.change == Change.POSTPONED;
+        List<Event> waiting = added ? found.schedule.events() : events;
+        if (found.change == Change.DEFAULT_SCHEDULE || !(At.plain(waiting.get(found.index)) instanceof Postpone wait)) {
+            return found;
+        }
+        IntFunction<Schedule> by =
+                micros -> with(Edits.replacing(waiting, found.index, new At(0, new Postpone(wait.step(), micros))));
+        int good = added ? wait.micros() : 0;
+        int bad = wait.micros() - good;
+        while (Math.abs(good - bad) > 1 && !isExhausted()) {
+            int middle = (good + bad) / 2;
+            boolean passes = passes(by.apply(middle));
+            good = passes ? middle : good;
+            bad = passes ? bad : middle;
+        }
+        return new Neighbor(found.change, found.index, good == 0 ? found.schedule : by.apply(good), by.apply(bad));
+    }
+
+    /** Returns true if a neighbor passes. Any delay changes later latencies, so twice the delay must pass as well. */
+    private boolean passes(Neighbor neighbor) {
+        int index = neighbor.index;
+        return (neighbor.change != Change.LATER || passes(with(Edits.shifted(events, index,
+                2 * (neighbor.schedule.events().get(index).atNanos() - events.get(index).atNanos())))))
+                && passes(neighbor.schedule);
+    }
+
+    private boolean passes(Schedule schedule) {
+        replays++;
+        steps += Tuning.START_STEPS;
+        if (isExhausted()) {
+            return false;
+        }
+        steps += passed.getOrDefault(schedule, 0L);
+        return passed.containsKey(schedule) || replay.test(schedule, (action, world) -> steps++);
+    }
+
+    private Neighbor neighbor(Change change, int index, List<Event> changed) {
+        return new Neighbor(change, index, with(changed), failing);
+    }
+
+    private Schedule with(List<Event> changed) {
+        return new Schedule(failing.header(), changed);
+    }
+}
