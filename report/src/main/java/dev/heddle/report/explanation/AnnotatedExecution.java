@@ -151,7 +151,7 @@ final class AnnotatedExecution implements StepListener {
         if (created.isInternal() && (created.isServiceExchange() || created.receiver().node().isService())) {
             toServices.set(size());
         }
-        Integer sent = actions.remove(Clause.send(created.text(), Sentences.name(created.receiver().name())));
+        Integer sent = actions.remove(Clause.send(created.text(), ShortForms.name(created.receiver().name())));
         origins.put(created.toEvent(),
                 new Creation(sent == null ? size() : sent, creation.site(), creation.nanos(), created));
     }

@@ -98,7 +98,7 @@ public record FirstDifference(
     }
 
     private static String words(Stream<String> effects) {
-        return effects.reduce((some, next) -> some + ", " + next).map(Sentences::plain).orElse("has no such effect");
+        return effects.reduce((some, next) -> some + ", " + next).map(ShortForms::plain).orElse("has no such effect");
     }
 
     String words() {

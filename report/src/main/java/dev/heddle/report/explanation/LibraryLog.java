@@ -28,7 +28,7 @@ final class LibraryLog {
     /** Returns the first clauses of a line. A stack trace is left out, as its lines depend on the JDK. */
     static String excerpt(Note line) {
         String message = line.value().replaceFirst("(?s)\\R(\\V*\\R)?\\tat .*", "");
-        String plain = Sentences.plain(message).replaceFirst("^Cluster Node \\[\\S+\\] - ", "");
+        String plain = ShortForms.plain(message).replaceFirst("^Cluster Node \\[\\S+\\] - ", "");
         return Excerpt.of(plain.split("(?<=.{60})\\. |(?<=.{70}), (?=all |full )|\\.$", 2)[0], MAX_LENGTH);
     }
 }

@@ -144,7 +144,7 @@ public final class Narrator {
     private List<String> stacks() {
         return execution.record().steps().stream().flatMap(step -> step.output().log().stream())
                 .filter(line -> line.level().equals(LogLine.STACK) && !line.text().isEmpty()).limit(MAX_STACKS)
-                .map(line -> "The stack of " + Sentences.name(line.source()) + ": " + line.text()).toList();
+                .map(line -> "The stack of " + ShortForms.name(line.source()) + ": " + line.text()).toList();
     }
 
     private static IntStream tellable(Sentences sentences) {
@@ -174,7 +174,7 @@ public final class Narrator {
      */
     private Optional<String> decisiveSetting(Set<Integer> told) {
         Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())
-                .filter(nanos -> nanos > 0).map(Sentences::duration).collect(Collectors.toSet());
+                .filter(nanos -> nanos > 0).map(ShortForms::duration).collect(Collectors.toSet());
         String values =
                 told.stream().flatMap(failing::values).collect(Collectors.joining(" ")).toLowerCase(Locale.ROOT);
         ToLongFunction<Note> mentions = setting -> Stream.of(setting.about().split("[.-]")).skip(1)
@@ -182,7 +182,7 @@ public final class Narrator {
         Set<String> paths = new HashSet<>();
         return IntStream.range(0, execution.size()).mapToObj(execution::notes).flatMap(List::stream)
                 .filter(note -> note.kind() == Kind.SETTING || note.kind() == Kind.DEFAULT_SETTING
-                        && delays.contains(Sentences.duration(note.nanos()))
+                        && delays.contains(ShortForms.duration(note.nanos()))
                         && mentions.applyAsLong(note) > 1)
                 .filter(setting -> setting.nanos() <= MAX_SETTING_NANOS && paths.add(setting.about()))
                 .sorted(Comparator.comparingLong(mentions).reversed()).limit(MAX_SETTINGS)

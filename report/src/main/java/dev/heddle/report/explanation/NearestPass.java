@@ -47,7 +47,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
                     ? "the process is only killed in step " + (step + 1) + ", and the power stays on"
                     : "step " + (step + 1) + " has a less severe fault: " + failing.happening(At.plain(changed)));
             case LATER -> changedStep < 0 ? null : at(step, subject(event, step) + " "
-                    + Sentences.duration(changed.atNanos() - events.get(index).atNanos()) + " later"
+                    + ShortForms.duration(changed.atNanos() - events.get(index).atNanos()) + " later"
                     + (index < events.size() - 2 ? ", as do all later steps" : ""));
             case REORDERED -> changedStep == step ? before(step, step) : null;
             case POSTPONED -> swapped(recorder.apply(neighbor.failing()), null);
@@ -68,7 +68,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     private Found without(Event event, int step) {
         if (event instanceof SpuriousWakeup wakeup) {
             return new Found(passing,
-                    Sentences.name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(), List.of());
+                    ShortForms.name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(), List.of());
         } else if (event instanceof Preempt preempt) {
             return preempt.location().equals(Deviations.AFTER_SEND) ? swapped(failing, sooner(preempt.owner()))
                     : notPreempted(preempt);
@@ -88,7 +88,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
                 .anyMatch(sent -> sent instanceof Run run && run.owner().equals(preempt.owner())
                         && preempt.location().equals(run.resumesAt())))
                 .max().orElse(-1);
-        Found plain = step < 0 ? null : at(step, execution.prefix(step) + Sentences.name(preempt.owner())
+        Found plain = step < 0 ? null : at(step, execution.prefix(step) + ShortForms.name(preempt.owner())
                 + " is not preempted at " + preempt.location());
         // A preemption during which no other application code runs matters only as a delay.
         return step < 0 || execution.ids().get(step) != null && !isOvertaken(step) ? swapped(failing, plain) : plain;
@@ -122,7 +122,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     }
 
     private Found sooner(String owner) {
-        return new Found(passing, Sentences.name(owner) + " is scheduled sooner", List.of());
+        return new Found(passing, ShortForms.name(owner) + " is scheduled sooner", List.of());
     }
 
     private Found at(int step, String condition) {

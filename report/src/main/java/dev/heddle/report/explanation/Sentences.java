@@ -1,5 +1,11 @@
 package dev.heddle.report.explanation;
 
+import static dev.heddle.report.explanation.ShortForms.brief;
+import static dev.heddle.report.explanation.ShortForms.duration;
+import static dev.heddle.report.explanation.ShortForms.isMachinery;
+import static dev.heddle.report.explanation.ShortForms.name;
+import static dev.heddle.report.explanation.ShortForms.plain;
+
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.event.Arrive;
 import dev.heddle.harness.event.Deliver;
@@ -18,7 +24,6 @@ import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Excerpt;
-import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.minimizer.EventShape;
@@ -35,13 +40,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The sentences that describe an execution's steps. */
-public final class Sentences {
+final class Sentences {
     /** The weights of a step in application code, and of a library step. */
     static final double OWN = 1;
     static final double MINOR = 0.5;
@@ -60,14 +64,7 @@ public final class Sentences {
     private static final int POLLING_VISITS = 200;
     private static final int MAX_EFFECTS = 4;
     private static final int MAX_RECEIVED_LENGTH = 300;
-    private static final int MAX_SENT_LENGTH = 60;
-    /** Matches the package and the outer classes in a class name. */
-    private static final Pattern QUALIFIER = Pattern.compile("\\b([a-z]\\w*\\.){2,}(\\w+\\$)*(?=[A-Z]\\w*[\\[({:])");
-    /** Matches the address of a process. The group is its host. */
-    private static final Pattern ADDRESS = Pattern.compile("(?<![\\w.])[\\w.]+://[\\w-]+@([\\w.-]+):\\d+");
-    /** Matches the part of a name that only identifies a node's internal machinery. */
-    private static final Pattern MACHINERY =
-            Pattern.compile("/(tcp-\\d|IO-TCP|Materializers/|StreamSupervisor-|kafka-\\S*thread|\\S*io\\.pinned).*");
+    private static final int MAX_MERGED_LENGTH = 120;
 
     private final AnnotatedExecution execution;
     private final StepEffects effects;
@@ -110,7 +107,7 @@ public final class Sentences {
                 : event instanceof Command command ? Stream.of(command.text()) : values(EventShape.handover(event));
         return Stream.of(Stream.of(of(step).actor), ofOccasion,
                 kept(of(step).effects).stream().flatMap(effect -> effect.clause().values().stream()))
-                .flatMap(Function.identity()).map(Sentences::plain);
+                .flatMap(Function.identity()).map(ShortForms::plain);
     }
 
     private Stream<String> values(Handover handover) {
@@ -177,11 +174,6 @@ public final class Sentences {
                 Sentences::file, location -> 1.0 / (visits.get(location) * visits.get(location)), Double::sum));
         return locations(step).min(Comparator.comparing((String location) -> -rarity.get(file(location)))
                 .thenComparing(visits::get)).orElse("");
-    }
-
-    static boolean isMachinery(Handover handover) {
-        return MACHINERY.matcher(handover.owner()).find()
-                || handover instanceof Deliver deliver && deliver.message().from().contains("/tcp-");
     }
 
     /** Merges the node's previous change to the same value into this step's effects, if it happened just before. */
@@ -257,7 +249,7 @@ public final class Sentences {
             }
             Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
             Clause merged = last == null ? null : last.clause().mergedWith(effect.clause());
-            if (merged != null && last.clause().words().length() < 2 * MAX_SENT_LENGTH) {
+            if (merged != null && last.clause().words().length() < MAX_MERGED_LENGTH) {
                 kept.set(kept.size() - 1, new Note(last.kind(), merged, "", last.site()));
             } else {
                 kept.add(effect);
@@ -384,33 +376,5 @@ public final class Sentences {
         }
         return run.kind() == TaskKind.CALLBACK ? name(run.owner()) + " gets the result of " + run.kind().subject(label)
                 : '"' + label + "\" arrives";
-    }
-
-    /** Returns the name that explanations use for an actor or thread in a schedule. */
-    public static String name(String owner) {
-        return TestProgram.isTestThread(owner) ? "the test" : MACHINERY.matcher(owner).replaceFirst("")
-                .replaceFirst("^" + TestProgram.NODE + "/user$", "the guardian")
-                .replaceFirst("^" + TestProgram.NODE + "/", "")
-                .replaceFirst("(.*)/~flow.*", "a stream of $1").replaceFirst("[^/]*\\.([\\w-]*dispatcher-\\d+)$", "$1");
-    }
-
-    /** Returns the text of a message, or only its kind if the text is long. The receiver's step shows the full text. */
-    static String brief(String text) {
-        return text.length() <= MAX_SENT_LENGTH || !text.matches("(?s)\\w+ ?[({\\[].*")
-                ? Excerpt.ofValue(text)
-                : EventShape.kind(text);
-    }
-
-    /** Returns a duration without the few milliseconds that a scheduler adds to a long one. */
-    static String duration(long nanos) {
-        long unit = nanos >= 1_000_000_000 ? 50_000_000 : nanos >= 1_000_000 ? 1_000_000 : 1_000;
-        long rounded = nanos / unit * unit;
-        return rounded >= 1_000_000_000 ? Form.seconds(rounded) : Form.seconds(rounded * 1000).replace("s", "ms");
-    }
-
-    /** Returns a string on one line, with packages removed and addresses replaced by node names. */
-    static String plain(String text) {
-        return ADDRESS.matcher(QUALIFIER.matcher(text).replaceAll("")).replaceAll("$1")
-                .replaceAll("UniqueAddress\\(([^,]+),-?\\d+\\)", "$1").replaceAll("\\s+", " ");
     }
 }

@@ -105,9 +105,9 @@ final class StepEffects {
             if (effect != null) {
                 String doer = note.kind() == Kind.CHANGE ? execution.step(step).nodeName() : running;
                 boolean nested = !doer.equals(owner) && !doer.equals(Event.nodeOf(owner)) && note.kind() != Kind.LOG
-                        && !effect.about().equals(Sentences.name(doer)) && !effect.clause().is(Type.CONSEQUENCE);
+                        && !effect.about().equals(ShortForms.name(doer)) && !effect.clause().is(Type.CONSEQUENCE);
                 effects.add(!nested ? effect : with(effect, effect.kind(),
-                        Clause.of(Type.CONSEQUENCE, "%s %s", Sentences.name(doer), effect.clause())));
+                        Clause.of(Type.CONSEQUENCE, "%s %s", ShortForms.name(doer), effect.clause())));
             }
         }
         StepRecord record = execution.step(step);
@@ -211,14 +211,14 @@ final class StepEffects {
             return run.resumesAt().equals(Deviations.AFTER_SEND) ? null
                     : new Note(Kind.EVENT, Clause.of("is preempted"), "", new Note.Site(run.resumesAt(), ""));
         } else if (created instanceof Deliver deliver) {
-            String receiver = Sentences.name(deliver.owner());
+            String receiver = ShortForms.name(deliver.owner());
             boolean lost = message.ended() == message.sent() && !isLocal(deliver);
             boolean passedOn = execution.origin(created).step() + 1 != message.sent();
             Object shown = deliver.owner().equals(deliver.message().from()) && execution.task(message.sent() - 1) < 0
                     ? Clause.of("itself")
                     : receiver;
             Clause send = Clause.send(
-                    Sentences.brief(deliver.message().text()), lost ? Clause.of("%s (lost in transit)", shown) : shown);
+                    ShortForms.brief(deliver.message().text()), lost ? Clause.of("%s (lost in transit)", shown) : shown);
             return !isOwn(created) || passedOn ? null : new Note(Kind.ACTION, send, receiver, note.site());
         } else if (execution.origin(created).external()) {
             // The database's response is created on the caller's thread, but is not the caller's effect.
@@ -230,15 +230,15 @@ final class StepEffects {
             boolean fires = message.ended() > 0 && fire.equals(execution.event(message.ended() - 1));
             return fires && note.site().callee().matches(SETTING_TIMER) ? with(note, Kind.WAIT,
                     Clause.of(Type.SET_TIMER, "sets the timer %s to %s", fire.timer(),
-                            Sentences.duration(note.nanos())))
+                            ShortForms.duration(note.nanos())))
                     : null;
         }
         return !isOwn(created) ? null : switch (((Run) created).kind()) {
             case FUTURE -> with(note, Kind.CREATION, Clause.of("starts %s", execution.nameOfTask((Run) created)));
-            case START -> with(note, Kind.CREATION, Clause.of("starts %s", Sentences.name(created.owner())));
+            case START -> with(note, Kind.CREATION, Clause.of("starts %s", ShortForms.name(created.owner())));
             case RESUME -> note.site().callee().matches(SENDING + "|shutdown")
-                    || Sentences.isMachinery(created) ? null
-                            : with(note, Kind.CREATION, Clause.of("wakes %s", Sentences.name(created.owner())));
+                    || ShortForms.isMachinery(created) ? null
+                            : with(note, Kind.CREATION, Clause.of("wakes %s", ShortForms.name(created.owner())));
             default -> null;
         };
     }
@@ -276,7 +276,7 @@ final class StepEffects {
      */
     private Clause loss(Handover lost, int step) {
         if (lost instanceof Deliver deliver) {
-            return Clause.of(Type.CONSEQUENCE, "%s is lost", deliver.message().words(Sentences::brief));
+            return Clause.of(Type.CONSEQUENCE, "%s is lost", deliver.message().words(ShortForms::brief));
         } else if (lost instanceof Fire fire && isForgotten(fire, step)) {
             return Clause.of(Type.CONSEQUENCE, "the timer %s is lost", fire.timer());
         }

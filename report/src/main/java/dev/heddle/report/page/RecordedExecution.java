@@ -4,7 +4,7 @@ import dev.heddle.report.JsonEvents;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.FirstDifference;
-import dev.heddle.report.explanation.Sentences;
+import dev.heddle.report.explanation.ShortForms;
 import dev.heddle.report.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ public record RecordedExecution(
         Map<String, String> names = new TreeMap<>();
         diagram.messages().stream().map(message -> SpaceTime.envelope(message.delivery()))
                 .flatMap(envelope -> Stream.of(envelope.from(), envelope.to()))
-                .forEach(actor -> names.computeIfAbsent(actor, Sentences::name));
+                .forEach(actor -> names.computeIfAbsent(actor, ShortForms::name));
         return names;
     }
 

@@ -9,7 +9,7 @@ import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.report.explanation.Sentences;
+import dev.heddle.report.explanation.ShortForms;
 import dev.heddle.runner.pipeline.Pipeline;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.verdict.TestVerdict;
@@ -200,7 +200,7 @@ final class ClassVerdicts {
         boolean told = passes && example.shortest().isPresent() && !example.lines().isEmpty();
         List<String> details = new ArrayList<>(told ? failure.lines() : failure.linesWithStack());
         Optional.ofNullable(failing.progress().deadlock(test))
-                .ifPresent(deadlock -> details.add("deadlock: " + deadlock.words(Sentences::name)));
+                .ifPresent(deadlock -> details.add("deadlock: " + deadlock.words(ShortForms::name)));
         details.addAll(passes ? example.lines() : List.of());
         Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
         if (!files.options().accepts(tally) && files.options().known().lists(name(test))) {
