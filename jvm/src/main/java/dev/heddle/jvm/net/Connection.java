@@ -9,9 +9,6 @@ import dev.heddle.harness.world.Port;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -23,7 +20,6 @@ import java.util.function.Supplier;
  * clients have their own latencies.
  */
 public final class Connection implements Impairments.Flow {
-
     private static final byte[] NO_DATA = {};
 
     final InetSocketAddress local;
@@ -36,18 +32,11 @@ public final class Connection implements Impairments.Flow {
     final NetworkPath path;
     final DelayLine outgoing;
 
-    /** Selects the network faults that the server simulates itself, such as an error status. */
-    Predicate<Impairment> carriesOut = impairment -> false;
-    /** The injected network faults that the server has yet to apply. */
-    final Deque<Impairments.Hit> impairments = new ArrayDeque<>();
-
-    /** Returns the socket's schedule of keep-alive probes, or null if it sends none. */
-    Supplier<Retransmission.Plan> keepAlive = () -> null;
-
     /** The observer of this end, or null. */
     Wiretap tap;
     final Port port;
     private final Node node;
+    private final ServerImpairments impairments = new ServerImpairments();
     private final ReceiveBuffer received = new ReceiveBuffer(this::wakeWriter);
     private Connection peer;
     private Supplier<Listener> listeners;
@@ -61,8 +50,6 @@ public final class Connection implements Impairments.Flow {
     private boolean reset;
     /** True once a read or a write has failed because of the reset. */
     private boolean resetReported;
-    /** True if this end has given up on a silent peer. */
-    private boolean timedOut;
 
     /** The addresses of a connection, as one end sees them. */
     record Addresses(InetSocketAddress local, InetSocketAddress remote) {}
@@ -124,14 +111,8 @@ public final class Connection implements Impairments.Flow {
         return isClient() ? peerNode : node;
     }
 
-    /** Declares the impairments that the server at this end applies itself, such as an error status. */
-    public void carryOut(Predicate<Impairment> possible) {
-        carriesOut = possible;
-    }
-
-    /** Removes and returns the next impairment that the server has to {@linkplain #carryOut apply}, or null. */
-    public Impairments.Hit takeImpairment() {
-        return impairments.poll();
+    public ServerImpairments impairments() {
+        return impairments;
     }
 
     /** Returns the node at the other end, or null if that end is external or does not exist. */
@@ -149,14 +130,8 @@ public final class Connection implements Impairments.Flow {
         peer.tap = observer;
     }
 
-    /** Makes this end probe a silent peer, as {@code SO_KEEPALIVE} does. */
-    public void keepAlive(int idleSeconds, int intervalSeconds, int probes) {
-        keepAlive = () -> Retransmission.Plan.ofKeepAlive(idleSeconds, intervalSeconds, probes);
-    }
-
-    /** Makes this end give up on a silent peer after some time, as {@code TCP_USER_TIMEOUT} does; 0 for the default. */
-    public void userTimeout(int millis) {
-        retransmission.userTimeoutSeconds = (millis + 999L) / 1000;
+    public Retransmission retransmission() {
+        return retransmission;
     }
 
     /** Asks the other node to accept the connection. The listener is looked up when the request arrives. */
@@ -197,16 +172,6 @@ public final class Connection implements Impairments.Flow {
             node.host().loseContact();
         }
         change(() -> reset = true);
-    }
-
-    /** Gives up on a peer that does not respond. */
-    void timeOut() {
-        timedOut = true;
-        abort();
-    }
-
-    boolean hasTimedOut() {
-        return timedOut;
     }
 
     /** Processes a segment from the peer, and records that the peer is alive. */
@@ -261,7 +226,7 @@ public final class Connection implements Impairments.Flow {
             return -1;
         } else if (reset && received.isEmpty()) {
             resetReported = true;
-            throw new SocketException(timedOut ? "Connection timed out" : "Connection reset");
+            throw new SocketException(retransmission.timedOut ? "Connection timed out" : "Connection reset");
         }
         return received.read(into);
     }
@@ -297,7 +262,7 @@ public final class Connection implements Impairments.Flow {
         requireOpen();
         if (reset && !resetReported && !inputEnded) {
             resetReported = true;
-            throw new SocketException(timedOut ? "Connection timed out" : "Connection reset by peer");
+            throw new SocketException(retransmission.timedOut ? "Connection timed out" : "Connection reset by peer");
         } else if (reset || outputShutDown) {
             throw new SocketException("Broken pipe");
         }
@@ -405,7 +370,7 @@ public final class Connection implements Impairments.Flow {
                 // A client retransmits its request until it receives a response. A sender whose bytes have filled the
                 // window keeps probing for space.
                 peer.retransmission.begin(!peer.established ? Retransmission.CONNECT
-                        : received.room() == 0 ? Retransmission.DATA : peer.keepAlive.get());
+                        : received.room() == 0 ? Retransmission.DATA : peer.retransmission.keepAlive.get());
             }
         }
     }

@@ -5,9 +5,10 @@ import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.world.Port;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** The retries by which one end of a connection tries to reach an unresponsive machine. The defaults match Linux. */
-final class Retransmission {
+public final class Retransmission {
     /** The retry plans for connecting ({@code tcp_syn_retries}), and for delivering data ({@code tcp_retries2}). */
     static final Plan CONNECT = new Plan(1, 64, 127);
     static final Plan DATA = new Plan(1, 120, 925);
@@ -23,8 +24,12 @@ final class Retransmission {
         }
     }
 
+    /** Returns the socket's schedule of keep-alive probes, or null if it sends none. */
+    Supplier<Retransmission.Plan> keepAlive = () -> null;
+    /** True if this end has given up on a silent peer. */
+    boolean timedOut;
     /** The timeout that overrides each plan's own, or 0. */
-    long userTimeoutSeconds;
+    private long userTimeoutSeconds;
 
     private final Connection connection;
     private final Port port;
@@ -34,6 +39,16 @@ final class Retransmission {
     Retransmission(Connection connection, Port port) {
         this.connection = connection;
         this.port = port;
+    }
+
+    /** Makes this end probe a silent peer, as {@code SO_KEEPALIVE} does. */
+    public void keepAlive(int idleSeconds, int intervalSeconds, int probes) {
+        keepAlive = () -> Plan.ofKeepAlive(idleSeconds, intervalSeconds, probes);
+    }
+
+    /** Makes this end give up on a silent peer after some time, as {@code TCP_USER_TIMEOUT} does; 0 for the default. */
+    public void userTimeout(int millis) {
+        userTimeoutSeconds = (millis + 999L) / 1000;
     }
 
     /**
@@ -61,12 +76,13 @@ final class Retransmission {
                 return;
             } else if (plan == CONNECT && connection.isEstablished()) {
                 plan = null;
-                begin(connection.keepAlive.get());
+                begin(keepAlive.get());
             } else if (connection.transmitter.reachesPeer()) {
                 plan = null;
                 connection.probe();
             } else if (total == giveUpSeconds) {
-                connection.timeOut();
+                timedOut = true;
+                connection.abort();
             } else {
                 pause(total, Math.min(2 * seconds, plan.longestPauseSeconds));
             }

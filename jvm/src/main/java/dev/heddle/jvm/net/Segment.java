@@ -85,7 +85,7 @@ final class Segment extends Packet {
             case LOSE_CONNECT -> kind == Kind.CONNECT;
             case LOSE_CLOSE -> isEnd() && sender.isEstablished() && !sender.peer().isOver();
             case CHUNK_RESPONSE, CLOSE_ON_REUSE, ERROR_BEFORE, ERROR_AFTER ->
-                bytes && sender.peer().carriesOut.test(impairment);
+                bytes && sender.peer().impairments().supported.test(impairment);
             case LOSE_DATAGRAM, DISCONNECT, FORGET_IDLE -> false;
         };
     }
@@ -147,7 +147,7 @@ final class Segment extends Packet {
                 noteLoss();
             }
             default -> {
-                sender.peer().impairments.add(hit);
+                sender.peer().impairments().hits.add(hit);
                 sender.outgoing.add(0, arrives);
             }
         }

@@ -122,7 +122,7 @@ class SocketState {
         connection = own;
         host.connected(() -> !closed);
         own.onChange(this::changed);
-        own.keepAlive = options::keepAlive;
+        own.retransmission.keepAlive = options::keepAlive;
     }
 
     /** Starts connecting. The wildcard address stands for the loopback address. */
@@ -138,7 +138,7 @@ class SocketState {
 
     /** Throws unless the other end has accepted the connection. */
     void requireEstablished() throws ConnectException {
-        if (!connection.isEstablished() && connection.hasTimedOut()) {
+        if (!connection.isEstablished() && connection.retransmission.timedOut) {
             throw new ConnectException("Connection timed out");
         } else if (!connection.isEstablished()) {
             throw new ConnectException(host.network().mayBeReal(connection.remote)

@@ -92,7 +92,7 @@ public final class TcpNetwork implements Impairments.Sockets {
     @Override
     public void stopFaults() {
         for (Connection connection : connections) {
-            connection.impairments.clear();
+            connection.impairments().hits.clear();
             Stream.of(connection, connection.peer()).filter(Objects::nonNull).forEach(end -> end.outgoing.hurry());
         }
     }

@@ -99,7 +99,7 @@ final class Transmitter {
         Stream.of(connection, connection.peer()).filter(end -> end != null && !end.isOver()).forEach(end -> {
             end.node().host().loseContact();
             if (state == NetworkPath.State.DARK && end.isEstablished()) {
-                end.retransmission.begin(end.keepAlive.get());
+                end.retransmission.begin(end.retransmission.keepAlive.get());
             }
         });
     }

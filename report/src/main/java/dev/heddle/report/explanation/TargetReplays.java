@@ -20,7 +20,7 @@ import java.util.List;
 public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Replays {
     /** The maximum number of pending messages delivered after an untimed schedule ends. */
     private static final int MAX_ARRIVALS = 200;
-    /** A variant in simulated time runs this much longer, because its violation may merely occur later. */
+    /** The extra simulated time that a variant runs for, in case the violation is merely delayed. */
     private static final long OVERTIME_NANOS = 30_000_000_000L;
 
     @Override

@@ -78,8 +78,9 @@ public final class LockstepProcess {
 
     /** Applies the process's socket options to the simulated connection. */
     void configure(Connection connection) {
-        connection.keepAlive(options.get(TCP_KEEPIDLE), options.get(TCP_KEEPINTVL), options.get(TCP_KEEPCNT));
-        connection.userTimeout(options.getOrDefault(TCP_USER_TIMEOUT, 0));
+        connection.retransmission()
+                .keepAlive(options.get(TCP_KEEPIDLE), options.get(TCP_KEEPINTVL), options.get(TCP_KEEPCNT));
+        connection.retransmission().userTimeout(options.getOrDefault(TCP_USER_TIMEOUT, 0));
     }
 
     /**

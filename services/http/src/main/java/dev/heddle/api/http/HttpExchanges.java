@@ -30,7 +30,7 @@ final class HttpExchanges {
         this.connection = connection;
         this.handler = handler;
         tls = context == null ? null : new TlsServerStream(context, connection::writeAll);
-        connection.carryOut(impairment -> reused || impairment != Impairment.CLOSE_ON_REUSE);
+        connection.impairments().support(impairment -> reused || impairment != Impairment.CLOSE_ON_REUSE);
     }
 
     void read() {
@@ -43,7 +43,7 @@ final class HttpExchanges {
         }
         HttpMessage request = busy ? null : parser.next();
         if (request != null) {
-            handle(request, connection.takeImpairment());
+            handle(request, connection.impairments().take());
         } else if (!busy && (connection.hasInputEnded() || tls != null && tls.hasInputEnded())) {
             connection.close();
         }
