@@ -76,10 +76,12 @@ final class TestCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        boolean replays = settings().has(Settings.SCHEDULE);
+        // A replay must not overwrite the results of the run that saved its schedule.
+        out = replays ? out.resolve("replay") : out;
         RunFiles.requireWritable(out.toString());
         RunSummary.deleteSummary(out);
         Shard shard = settings().find(Settings.SHARD).orElse(Shard.WHOLE);
-        boolean replays = settings().has(Settings.SCHEDULE);
         boolean acceptsUnsupported = settings().get(Settings.ACCEPT_UNSUPPORTED);
         if (!replays) {
             RunFiles.deleteEarlier(out, shard.fileName()::equals);

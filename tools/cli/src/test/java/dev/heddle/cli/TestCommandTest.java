@@ -54,6 +54,10 @@ public class TestCommandTest {
 
         String schedule = (String) racy.get("schedule");
         assertEquals(ExitCode.VIOLATION, heddle("replay", schedule).exit());
+        String page = Files.readString(out.resolve("index.html"));
+        assertEquals(ExitCode.VIOLATION, test("--schedule", schedule).exit());
+        assertEquals(page, Files.readString(out.resolve("index.html")));
+        assertTrue(Files.exists(out.resolve("replay/index.html")));
         Files.copy(Path.of(schedule), Files.createDirectory(out.resolve("kept")).resolve("racy.schedule"));
         CliRun kept = test("OwnFutures", "--executions", "1", "--regressions", out.resolve("kept").toString());
         assertTrue(kept.out().startsWith("flaky: dev.heddle.cases.OwnFutures#racy fails in its saved"), kept.out());

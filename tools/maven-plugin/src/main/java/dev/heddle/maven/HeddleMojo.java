@@ -273,9 +273,12 @@ abstract class HeddleMojo extends AbstractMojo {
 
     /**
      * Deletes a goal's summaries for a module and for the whole build. Saved schedules are in subdirectories, which are
-     * kept.
+     * kept. A replay keeps the summaries too.
      */
     final void deleteSummaries(String goal, MavenProject module) throws IOException {
+        if (values.has(Settings.SCHEDULE)) {
+            return;
+        }
         EarlierResults.delete(summaryDirectory(goal), any -> true);
         Path runs = module.getBasedir().toPath().resolve(out());
         try (Stream<Path> directories = Files.isDirectory(runs) ? Files.list(runs) : Stream.of()) {
