@@ -64,7 +64,8 @@ final class Sentences {
     private static final int POLLING_VISITS = 200;
     private static final int MAX_EFFECTS = 4;
     private static final int MAX_RECEIVED_LENGTH = 300;
-    private static final int MAX_MERGED_LENGTH = 120;
+    private static final int MAX_MERGED_LENGTH = 116;
+    private static final int WORDING_PER_VALUE = 4;
 
     private final AnnotatedExecution execution;
     private final StepEffects effects;
@@ -249,7 +250,7 @@ final class Sentences {
             }
             Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
             Clause merged = last == null ? null : last.clause().mergedWith(effect.clause());
-            if (merged != null && last.clause().words().length() < MAX_MERGED_LENGTH) {
+            if (merged != null && width(last.clause()) < MAX_MERGED_LENGTH) {
                 kept.set(kept.size() - 1, new Note(last.kind(), merged, "", last.site()));
             } else {
                 kept.add(effect);
@@ -259,6 +260,11 @@ final class Sentences {
             }
         }
         return kept;
+    }
+
+    /** Estimates a clause's length from its values, so that rewording does not change which effects are shown. */
+    private static int width(Clause clause) {
+        return clause.values().stream().mapToInt(value -> value.length() + WORDING_PER_VALUE).sum();
     }
 
     private static String file(String location) {

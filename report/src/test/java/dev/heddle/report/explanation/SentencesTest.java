@@ -1,0 +1,22 @@
+package dev.heddle.report.explanation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class SentencesTest {
+    private static List<List<String>> keptValues(String template) {
+        List<Note> changes = IntStream.range(0, 20).mapToObj(n -> Clause.of(Clause.Type.CHANGE, template, "field" + n))
+                .map(clause -> new Note(Note.Kind.CHANGE, clause, "", Note.Site.NONE)).toList();
+        return Sentences.kept(changes).stream().map(note -> note.clause().values()).toList();
+    }
+
+    @Test
+    void theWordingDoesNotDecideWhichEffectsAreKept() {
+        assertEquals(keptValues("changes %s"), keptValues("really ".repeat(20) + "changes %s"));
+    }
+}
