@@ -17,7 +17,8 @@ public record DowningDecision(String decision, List<String> removed, List<String
     }
 
     Clause clause() {
-        return Clause.of("runs its split-brain resolver, which downs %s (%s)",
+        // The name is a value, because the narrator looks for settings that mention it.
+        return Clause.of("runs its %s, which downs %s (%s)", "split-brain resolver",
                 removed.isEmpty() ? Clause.of("no node") : String.join(", ", removed), decision);
     }
 }

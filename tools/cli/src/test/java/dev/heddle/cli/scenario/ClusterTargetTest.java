@@ -50,7 +50,7 @@ class ClusterTargetTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             rolling-update | n3\\S* gets HandOverDone from n1, starts the singleton job
-            second-failure | n3 .*resolver down n1, n2 .DownIndirectlyConnected
+            second-failure | n3 .*resolver, which downs n1, n2 .DownIndirectlyConnected
             two-crashes | resolver .*DownIndirectlyConnected
             """)
     @Tag("nightly")
