@@ -68,7 +68,8 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     private Found without(Event event, int step) {
         if (event instanceof SpuriousWakeup wakeup) {
             return new Found(passing,
-                    ShortForms.name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(), List.of());
+                    ShortForms.name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(),
+                    List.of());
         } else if (event instanceof Preempt preempt) {
             return preempt.location().equals(Deviations.AFTER_SEND) ? swapped(failing, sooner(preempt.owner()))
                     : notPreempted(preempt);

@@ -218,7 +218,8 @@ final class StepEffects {
                     ? Clause.of("itself")
                     : receiver;
             Clause send = Clause.send(
-                    ShortForms.brief(deliver.message().text()), lost ? Clause.of("%s (lost in transit)", shown) : shown);
+                    ShortForms.brief(deliver.message().text()),
+                    lost ? Clause.of("%s (lost in transit)", shown) : shown);
             return !isOwn(created) || passedOn ? null : new Note(Kind.ACTION, send, receiver, note.site());
         } else if (execution.origin(created).external()) {
             // The database's response is created on the caller's thread, but is not the caller's effect.
