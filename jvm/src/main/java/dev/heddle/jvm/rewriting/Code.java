@@ -26,7 +26,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 final class Code implements Opcodes {
     private static final Type OBJECT = Type.getType(Object.class);
     /** The offset of the minor and major version in a class file. */
-    private static final int VERSION_OFFSET = 4;
+    static final int VERSION_OFFSET = 4;
 
     private Code() {}
 
@@ -52,7 +52,7 @@ final class Code implements Opcodes {
         return ByteBuffer.wrap(writer.toByteArray()).putInt(VERSION_OFFSET, version).array();
     }
 
-    private static ClassReader reader(byte[] bytes) {
+    static ClassReader reader(byte[] bytes) {
         return new ClassReader(ByteBuffer.wrap(bytes.clone()).putInt(VERSION_OFFSET, V17).array());
     }
 

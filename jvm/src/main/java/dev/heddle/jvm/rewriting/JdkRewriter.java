@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -83,7 +84,8 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** The outermost classes of the intercepted fields. Their nested classes can access these fields too. */
     private final Set<String> ownersOfFields = new HashSet<>();
     private final Set<String> callersOfNatives = new HashSet<>(CALLERS_OF_OTHER_NATIVES);
-    private final NativeCalls nativeCalls;
+    final NativeCalls nativeCalls;
+    final PartialClass.Rewriting interceptions = this::intercept;
     private volatile IllegalStateException failure;
 
     JdkRewriter(Handlers handlers) {
@@ -303,25 +305,27 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     private byte[] rewrite(String name, byte[] original) {
-        byte[] bytes = callsNatives(name) ? nativeCalls.rewrite(original) : original;
-        ClassNode type = Code.read(bytes, 0);
-        boolean caller = isCaller(type.name);
-        for (MethodNode method : type.methods) {
-            // Initializers are not rewritten: they run once, so they must not keep a process-specific value.
-            if (method.instructions.size() > 0 && !method.name.equals("<clinit>")) {
-                if (caller) {
-                    callSites.rewrite(type, method);
-                }
-                if (type.name.startsWith(TASKS)) {
-                    passOnCrashes(method);
-                }
-                replaceAccesses(method);
-                interceptBody(type, method);
-            } else if ((method.access & ACC_NATIVE) != 0) {
-                interceptBody(type, method);
+        byte[] bytes = callsNatives(name)
+                ? new PartialClass(original, handlers, false).rewrite(ClassReader.EXPAND_FRAMES, nativeCalls)
+                : original;
+        return new PartialClass(bytes, handlers, name.startsWith(TASKS)).rewrite(0, interceptions);
+    }
+
+    /** Rewrites a method. {@link PartialClass} must select every method that this changes. */
+    private void intercept(ClassNode type, MethodNode method) {
+        // Initializers are not rewritten: they run once, so they must not keep a process-specific value.
+        if (method.instructions.size() > 0 && !method.name.equals("<clinit>")) {
+            if (isCaller(type.name)) {
+                callSites.rewrite(type, method);
             }
+            if (type.name.startsWith(TASKS)) {
+                passOnCrashes(method);
+            }
+            replaceAccesses(method);
+            interceptBody(type, method);
+        } else if ((method.access & ACC_NATIVE) != 0) {
+            interceptBody(type, method);
         }
-        return Code.write(type, bytes);
     }
 
     /**

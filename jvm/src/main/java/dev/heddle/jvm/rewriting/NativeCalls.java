@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -25,24 +24,21 @@ import org.objectweb.asm.tree.VarInsnNode;
  * The transformation that guards the JDK's calls to its native methods; see {@link Intercept.Native}. A call
  * {@code m(x)} becomes {@code guard(x) ? handler(x) : m(x)}.
  */
-final class NativeCalls implements Opcodes {
+final class NativeCalls implements PartialClass.Rewriting, Opcodes {
     private final CallSites callSites;
 
     NativeCalls(CallSites callSites) {
         this.callSites = callSites;
     }
 
-    /** Returns a JDK class with its calls guarded. */
-    byte[] rewrite(byte[] bytes) {
-        ClassNode type = Code.read(bytes, ClassReader.EXPAND_FRAMES);
-        for (MethodNode method : type.methods) {
-            // Records that this JDK has the method, whose callers may be loaded much later.
-            callSites.findNative(type.name, method.name, method.desc, Code.isStatic(method.access));
-            if (Stream.of(method.instructions.toArray()).anyMatch(instruction -> interception(instruction) != null)) {
-                rewrite(type, method);
-            }
+    /** Guards the calls in a method, whose frames must be expanded. */
+    @Override
+    public void rewrite(ClassNode type, MethodNode method) {
+        // Records that this JDK has the method, whose callers may be loaded much later.
+        callSites.findNative(type.name, method.name, method.desc, Code.isStatic(method.access));
+        if (Stream.of(method.instructions.toArray()).anyMatch(instruction -> interception(instruction) != null)) {
+            guard(type, method);
         }
-        return Code.write(type, bytes);
     }
 
     private Interception interception(AbstractInsnNode instruction) {
@@ -51,7 +47,7 @@ final class NativeCalls implements Opcodes {
                 : null;
     }
 
-    private void rewrite(ClassNode type, MethodNode method) {
+    private void guard(ClassNode type, MethodNode method) {
         FrameTracker frames = new FrameTracker(type, method);
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             Interception one = interception(instruction);

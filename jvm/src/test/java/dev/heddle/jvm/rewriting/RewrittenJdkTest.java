@@ -1,10 +1,12 @@
 package dev.heddle.jvm.rewriting;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.jvm.agent.Agent;
 import dev.heddle.jvm.agent.AgentJar;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.module.ModuleReader;
@@ -20,9 +22,13 @@ import java.util.Objects;
 import java.util.Set;
 import net.bytebuddy.agent.Installer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
@@ -49,6 +55,34 @@ class RewrittenJdkTest {
                 .redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes()).strip();
         assertTrue(output.matches("\\d{3,} classes are valid"), output);
+    }
+
+    @Test
+    void theMethodsThatAreNotParsedNeedNoRewriting() throws IOException {
+        JdkRewriter rewriter = new JdkRewriter(Agent.HANDLERS);
+        for (String name : jdkClasses().stream().filter(each -> rewriter.isRewritten(null, each)).toList()) {
+            byte[] original;
+            try (InputStream in = ClassLoader.getSystemResourceAsStream(name + ".class")) {
+                original = in.readAllBytes();
+            }
+            byte[] guarded = rewriter.callsNatives(name)
+                    ? rewriteAll(original, ClassReader.EXPAND_FRAMES, rewriter.nativeCalls)
+                    : original;
+            assertArrayEquals(normalize(rewriteAll(guarded, 0, rewriter.interceptions)),
+                    normalize(rewriter.transform(null, name, null, null, original)), name);
+        }
+    }
+
+    private static byte[] rewriteAll(byte[] bytes, int options, PartialClass.Rewriting rewriting) {
+        ClassNode type = Code.read(bytes, options);
+        type.methods.forEach(method -> rewriting.rewrite(type, method));
+        return Code.write(type, bytes);
+    }
+
+    private static byte[] normalize(byte[] bytes) {
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        Code.read(bytes, ClassReader.EXPAND_FRAMES).accept(writer);
+        return writer.toByteArray();
     }
 
     /** Loads all rewritten classes before or after the agent's start, and prints the defects of their bytecode. */
