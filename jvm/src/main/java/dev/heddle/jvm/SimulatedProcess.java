@@ -253,7 +253,7 @@ public final class SimulatedProcess {
      * @param kind the name of this kind of resource, such as {@code threads}
      */
     public void track(String kind, Census.Item item) {
-        if (node != null && !node.isServer() && !isContainer()) {
+        if (jvm.world.census().isEnabled() && node != null && !node.isServer() && !isContainer()) {
             Throwable created = SimulatedJvm.outside(Throwable::new);
             jvm.world.census().add(
                     node, kind, () -> SimulatedJvm.outside(() -> Frames.origin(created, this::isApplication)), item);

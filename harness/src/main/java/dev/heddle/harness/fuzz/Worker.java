@@ -3,6 +3,7 @@ package dev.heddle.harness.fuzz;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.StepListener;
@@ -11,6 +12,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.Census;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,6 +20,10 @@ import java.util.function.LongSupplier;
 
 /** A worker that runs one search thread's executions, with its own coordinator and target. */
 final class Worker {
+    /** The census takes a stack trace for each actor and timer, so a long search samples its later executions. */
+    private static final int EXECUTIONS_WITH_CENSUS = 100;
+    private static final int CENSUS_INTERVAL = 17;
+
     private final SearchOptions options;
     private final Heartbeat heartbeat = new Heartbeat();
     /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
@@ -33,10 +39,13 @@ final class Worker {
     /** Runs executions until the supplier returns a negative number. */
     void run(Target target, LongSupplier numbers, Consumer<FailingExecution> failures) {
         settings = options.settings().withWorkload(target.workload());
-        try (Coordinator own = new Coordinator(target, target.invariants(options.invariants()), options.run())) {
+        List<Invariant> invariants = target.invariants(options.invariants());
+        boolean forbidsLeaks = invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals);
+        try (Coordinator own = new Coordinator(target, invariants, options.run())) {
             coordinator = own;
             heartbeat.of(own);
             for (long i = numbers.getAsLong(); i >= 0; i = numbers.getAsLong()) {
+                own.world().census().enable(forbidsLeaks || i < EXECUTIONS_WITH_CENSUS || i % CENSUS_INTERVAL == 0);
                 execute(i).ifPresent(failures);
             }
         }

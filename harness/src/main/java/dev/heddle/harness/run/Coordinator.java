@@ -170,7 +170,7 @@ public final class Coordinator implements AutoCloseable {
                     && system.isStuck();
             if (action == null && (strategy.completed() || stuck || end() == ExecutionEnd.IDLE)) {
                 // Threads terminate when the loop exits, so count them now.
-                leftovers = world.census().leftovers();
+                leftovers = world.census().isEnabled() ? world.census().leftovers() : null;
             }
             return action == null ? roundEnded() : null;
         }
@@ -286,7 +286,7 @@ public final class Coordinator implements AutoCloseable {
         }
     }
 
-    /** Returns the resources that the last execution left behind, or empty if it did not reach quiescence. */
+    /** Returns the resources that the last execution left behind, or empty without quiescence or a census. */
     public Optional<List<Leftover>> leftovers() {
         return Optional.ofNullable(leftovers);
     }

@@ -20,12 +20,15 @@ public final class Census {
     /** The time within which a pending timer is assumed to release its resources. */
     public static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+    /** The id of the invariant that needs the census in every execution. */
+    public static final String INVARIANT = "no-leaks";
     private static final int FIRST_PRUNING = 256;
 
     private final World world;
     private final List<Entry> entries = new ArrayList<>();
     private int pruneAt;
     private boolean probed;
+    private boolean enabled = true;
 
     /** A resource that can leak. */
     public interface Item {
@@ -83,17 +86,24 @@ public final class Census {
         pruneAt = FIRST_PRUNING;
     }
 
+    /** Enables or disables the census for the following executions. It never affects their steps. */
+    public void enable(boolean wanted) {
+        enabled = wanted;
+    }
+
+    /** Returns true if new items must be {@linkplain #add added}. False in existing tests, which have no commands. */
+    public boolean isEnabled() {
+        return enabled && !world.deviations().areEnabled();
+    }
+
     /**
-     * Records a new item. Ignores items in existing tests, which have no commands.
+     * Records a new item.
      *
      * @param kind the noun for such items, such as {@code threads}
      * @param origin returns the source location where the item was created, or an empty string if a runtime manages the
      *     item, as with a sharded entity. Only the backlog of such an item counts.
      */
     public void add(Node node, String kind, Supplier<String> origin, Item item) {
-        if (world.deviations().areEnabled()) {
-            return;
-        }
         if (entries.size() >= pruneAt) {
             entries.removeIf(entry -> !entry.exists());
             pruneAt = FIRST_PRUNING + 2 * entries.size();

@@ -2,12 +2,13 @@ package dev.heddle.invariants;
 
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.world.Census;
 import java.util.List;
 
 /** No leaks: when the recovery phase is over, no node has more than the allowed number of resources from one origin. */
 record NoLeaks(int allowed) implements RecoveryPhaseMonitor {
 
-    static final String ID = "no-leaks";
+    static final String ID = Census.INVARIANT;
 
     /** Waits for the whole recovery phase, because the handler of a pending timeout may still leak something. */
     @Override
