@@ -43,6 +43,10 @@ final class Fingerprints {
     }
 
     private long ofClass(String name) {
+        if (name.startsWith("java/")) {
+            // The JDK's version is part of each archive's name.
+            return 0;
+        }
         ClassPathEntry entry = classPath.find(name + ".class");
         if (entry != null && Origin.of(name.replace('/', '.')).prefersClassPath()) {
             return of(entry) + scopes.byPackage(name).map(included -> included ? 1 : 2).orElse(0);

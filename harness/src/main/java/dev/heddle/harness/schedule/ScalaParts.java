@@ -122,10 +122,12 @@ public final class ScalaParts {
         if (type == null || type.getName().equals(name)) {
             return type;
         }
-        return Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
-                .map(parent -> implementing(parent, name))
-                .filter(found -> found != null)
-                .findFirst()
-                .orElse(null);
+        for (Class<?> parent : type.getInterfaces()) {
+            Class<?> found = implementing(parent, name);
+            if (found != null) {
+                return found;
+            }
+        }
+        return implementing(type.getSuperclass(), name);
     }
 }

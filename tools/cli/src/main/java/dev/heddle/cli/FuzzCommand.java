@@ -21,7 +21,6 @@ import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import java.util.List;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,8 +30,6 @@ import picocli.CommandLine.Parameters;
 /** {@code heddle fuzz}: searches for violations in random executions. */
 @Command(name = "fuzz", description = "Search for violations in random executions; save, replay and minimize them.")
 final class FuzzCommand extends Subcommand {
-    private static final Logger LOG = LoggerFactory.getLogger(FuzzCommand.class);
-
     private static final String SUMMARY = "summary.json";
 
     @Parameters(paramLabel = "TARGET", description = "A bundled target, or a scenario class name (with --classpath).")
@@ -78,8 +75,8 @@ final class FuzzCommand extends Subcommand {
             double secondsBefore = Launch.secondsSinceStart();
             RunContext context = environment().context(configuration.classPath(), output());
             FuzzResult result = new FuzzRun(context, resolved, files, plan).run(this::tell);
-            result.failures().stream().map(ScenarioFailure::original).forEach(
-                    failing -> LOG.debug("execution {}: {}", failing.execution(), failing.signature()));
+            result.failures().stream().map(ScenarioFailure::original).forEach(failing -> LoggerFactory
+                    .getLogger(FuzzCommand.class).debug("execution {}: {}", failing.execution(), failing.signature()));
             if (plan.accepted().growing()) {
                 output().remark(plan.accepted().update(result.verdicts(), Path.of(out)));
             }
