@@ -112,7 +112,13 @@ public final class AccessInstructions {
 
     /** Called before an array element access. */
     public static void element(Object array, int index, boolean writes, String location) {
-        SimulatedThread thread = SharedAccesses.watching == 0 || array == null ? null : SimulatedThread.current();
+        if (SharedAccesses.watching != 0) {
+            watchedElement(array, index, writes, location);
+        }
+    }
+
+    private static void watchedElement(Object array, int index, boolean writes, String location) {
+        SimulatedThread thread = array == null ? null : SimulatedThread.current();
         if (thread != null) {
             thread.process.jvm.accesses.access(
                     thread, new Access.OfElement(array, index, writes), array.getClass().getName(), writes, location);

@@ -21,7 +21,10 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
 
-/** The methods that rewritten code invokes at bytecode instructions other than method calls. */
+/**
+ * The methods that rewritten code invokes at bytecode instructions other than method calls. The most frequent ones only
+ * test a flag, so that the quick compiler inlines them.
+ */
 public final class Instructions {
     /** The loaders of classes whose shared initializers failed. */
     private static final Set<ClassLoader> BROKEN_LOADERS = Collections.synchronizedSet(
@@ -157,6 +160,12 @@ public final class Instructions {
 
     /** Called before each loop iteration after the first. Terminates the code of an aborted execution. */
     public static void repeat() {
+        if (ExecutionThreads.anyIsAborting() || Tracing.isRequested()) {
+            watchedRepeat();
+        }
+    }
+
+    private static void watchedRepeat() {
         if (ExecutionThreads.anyIsAborting()) {
             endIfAborted();
         }
@@ -208,7 +217,9 @@ public final class Instructions {
 
     /** Called before code that may change the heap. */
     public static void change() {
-        attempted(true);
+        if (Tracing.isRequested()) {
+            attempted(true);
+        }
     }
 
     /** Called after an operation such as a compare-and-set, which counts as polling if it fails. */
@@ -221,7 +232,13 @@ public final class Instructions {
 
     /** Called before and after an interface call. */
     public static void indirectCall(boolean returned) {
-        Spinning spinning = Tracing.isRequested() ? Spinning.current() : null;
+        if (Tracing.isRequested()) {
+            tracedIndirectCall(returned);
+        }
+    }
+
+    private static void tracedIndirectCall(boolean returned) {
+        Spinning spinning = Spinning.current();
         if (spinning != null) {
             spinning.idle.recordIndirectCall(returned);
         }

@@ -246,17 +246,12 @@ public final class Network {
     }
 
     private void lose(int from, int to, Predicate<Message> selected) {
-        lose(message -> fifo && !message.lossless() && message.channel.crossing() && message.from().node() != null
-                && message.from().node().index() == from && message.to().node().index() == to
-                && selected.test(message));
-    }
-
-    private void lose(Predicate<Message> selected) {
         List<Message> lost = new ArrayList<>();
-        Predicate<Message> loses = message -> selected.test(message) && lost.add(message);
-        for (Channel channel : channels) {
-            if (channel.size() > 0) {
-                channel.discard(loses);
+        for (int c = 0; fifo && c < channels.size(); c++) {
+            Channel channel = channels.get(c);
+            if (channel.size() > 0 && channel.crossing() && channel.from().node() != null
+                    && channel.from().node().index() == from && channel.to().node().index() == to) {
+                channel.discard(message -> !message.lossless() && selected.test(message) && lost.add(message));
             }
         }
         refresh();
@@ -268,7 +263,14 @@ public final class Network {
      * it. On a {@code udp} network other messages wait for the next incarnation, unless they are lossless.
      */
     void crashed(Node node) {
-        lose(message -> message.to().node() == node && (fifo || !message.channel.crossing() || message.lossless()));
+        List<Message> lost = new ArrayList<>();
+        for (Channel channel : channels) {
+            if (channel.to().node() == node && channel.size() > 0) {
+                channel.discard(message -> (fifo || !channel.crossing() || message.lossless()) && lost.add(message));
+            }
+        }
+        refresh();
+        lost.forEach(Message::lost);
     }
 
     /** Updates the set of deliverable channels after nodes or cuts change. */

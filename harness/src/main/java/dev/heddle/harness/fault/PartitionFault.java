@@ -255,8 +255,10 @@ public final class PartitionFault {
         private void forEachLink(BiConsumer<String, String> action) {
             for (List<String> group : groups) {
                 for (List<String> other : groups) {
-                    if (group != other) {
-                        group.forEach(from -> other.forEach(to -> action.accept(from, to)));
+                    for (int i = 0; group != other && i < group.size(); i++) {
+                        for (String to : other) {
+                            action.accept(group.get(i), to);
+                        }
                     }
                 }
             }

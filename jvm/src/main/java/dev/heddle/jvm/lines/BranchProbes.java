@@ -68,12 +68,16 @@ public final class BranchProbes implements Opcodes {
         return flags(caller.lookupClass(), count);
     }
 
-    /** Called at each probe. */
+    /** Called at each probe. Must stay small enough for the quick compiler to inline. */
     public static void reach(boolean[] flags, int probe) {
         if (!flags[probe] || StepNotes.takers != 0) {
-            flags[probe] = true;
-            StepNotes.branch(flags, probe);
+            record(flags, probe);
         }
+    }
+
+    private static void record(boolean[] flags, int probe) {
+        flags[probe] = true;
+        StepNotes.branch(flags, probe);
     }
 
     /** Returns a class with probes, or the original if it is compiler-generated or cannot be instrumented. */

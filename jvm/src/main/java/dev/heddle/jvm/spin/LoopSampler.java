@@ -24,13 +24,17 @@ public final class LoopSampler {
     private int repeats;
 
     public void reset() {
-        stacks.clear();
-        samples = 0;
-        repeats = 0;
+        if (samples > 0) {
+            stacks.clear();
+            samples = 0;
+            repeats = 0;
+        }
     }
 
     public void forgetVisits() {
-        visits.clear();
+        if (!visits.isEmpty()) {
+            visits.clear();
+        }
     }
 
     /** Returns true once {@link #MAX_SAMPLES} is reached, after which any work is treated as a loop. */

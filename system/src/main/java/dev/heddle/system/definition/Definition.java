@@ -27,15 +27,12 @@ import dev.heddle.system.command.ClientCommands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A scenario's description in the engine's terms, with defaults applied. */
 public final class Definition {
@@ -165,8 +162,12 @@ public final class Definition {
 
     /** Returns the length of a recovery phase, which lasts until the latest deadline of any property. */
     public Duration recoveryPhase() {
-        return Stream.concat(Stream.of(spec.recovery), invariants.stream().map(Invariant::within))
-                .filter(Objects::nonNull).max(Comparator.naturalOrder()).orElseThrow();
+        Duration longest = spec.recovery;
+        for (Invariant invariant : invariants) {
+            Duration deadline = invariant.within();
+            longest = deadline != null && deadline.compareTo(longest) > 0 ? deadline : longest;
+        }
+        return longest;
     }
 
     /** Returns the search settings. By default, all executions have a recovery phase if a property has a deadline. */

@@ -127,8 +127,10 @@ public final class ServiceCalls implements ServiceContext {
 
     /** Called after a node has crashed. */
     public void crashed(Node node) {
-        jvm.runObserving(() -> cleanups.getOrDefault(node, List.of()).forEach(Runnable::run));
-        cleanups.remove(node);
+        if (cleanups.containsKey(node)) {
+            jvm.runObserving(() -> cleanups.get(node).forEach(Runnable::run));
+            cleanups.remove(node);
+        }
     }
 
     /** Clears the state of the previous execution. */

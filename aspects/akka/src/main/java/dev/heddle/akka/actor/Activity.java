@@ -4,19 +4,19 @@ import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.jvm.SimulatedThread;
-import java.util.ArrayList;
-import java.util.List;
 
 /** The adapter's per-thread state: the running actor, and the message or timer being forwarded. */
 public final class Activity {
     private final SimulatedThread thread;
-    /** A stack of the values that {@link #leave} restores: for each nested handler, an actor and then an owner. */
-    private final List<Object> outer = new ArrayList<>();
+    private Outer outer;
     private ActorIdentity actor;
     private Pending arriving;
     private Handler handler;
     private Object timerKey;
     private int extensions;
+
+    /** The values that {@link #leave} restores, as a linked stack with an entry for each nested handler. */
+    private record Outer(ActorIdentity actor, Endpoint owner, Outer next) {}
 
     /** One run of a handler, a task or a timer. */
     public static final class Handler {
@@ -56,6 +56,16 @@ public final class Activity {
         }
     }
 
+    /** Returns a task that calls {@link #passOn}. A lambda would be slow to allocate until it is optimized. */
+    public static Runnable passingOn(Pending arrived, Runnable code) {
+        return new Runnable() {
+            @Override
+            public void run() {
+                passOn(arrived, code);
+            }
+        };
+    }
+
     /** Returns and clears the message or timer that is being forwarded to this node. Returns null if there is none. */
     Pending takeArriving(Node node) {
         Pending taken = arriving != null && arriving.receiver().node() == node ? arriving : null;
@@ -69,8 +79,7 @@ public final class Activity {
     }
 
     void enter(ActorIdentity entered) {
-        outer.add(actor);
-        outer.add(thread.owner());
+        outer = new Outer(actor, thread.owner(), outer);
         actor = entered;
         entered.depth++;
         if (entered.endpoint() != null) {
@@ -81,8 +90,9 @@ public final class Activity {
 
     void leave() {
         actor.depth--;
-        thread.owner((Endpoint) outer.remove(outer.size() - 1));
-        actor = (ActorIdentity) outer.remove(outer.size() - 1);
+        thread.owner(outer.owner);
+        actor = outer.actor;
+        outer = outer.next;
         beginHandler();
     }
 

@@ -159,6 +159,10 @@ public final class ScheduledMailbox extends Job {
     }
 
     private Entry entryOf(Envelope envelope) {
+        Entry oldest = entries.peek();
+        if (oldest == null || oldest.envelope == envelope) {
+            return oldest;
+        }
         for (Entry entry : entries) {
             if (entry.envelope == envelope) {
                 return entry;

@@ -148,6 +148,9 @@ public final class DatabaseCalls {
     /** Removes the changes that a crashed node has not stored. */
     public void crashed(Node node) {
         database.crashed(node.name(), nowNanos());
+        if (pending.isEmpty()) {
+            return;
+        }
         List<Write> lost = pending.stream().filter(write -> write.actor().node() == node).toList();
         pending.removeAll(lost);
         lost.forEach(this::reportLost);

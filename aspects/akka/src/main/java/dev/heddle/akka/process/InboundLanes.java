@@ -67,7 +67,7 @@ final class InboundLanes {
         if (next != null) {
             waiting.remove(next);
             port.discard(next.message);
-            process.run(next.message.to(), () -> Activity.passOn(next.message, next.dispatch));
+            process.run(next.message.to(), Activity.passingOn(next.message, next.dispatch));
         }
     }
 }

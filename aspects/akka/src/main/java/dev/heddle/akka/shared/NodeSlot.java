@@ -28,6 +28,7 @@ final class NodeSlot {
     SimulatedProcess process;
     /** The node's top-level actor, or null if the node is down. */
     ActorIdentity top;
+    private Receiver address;
     private int names;
     private int asks;
 
@@ -65,7 +66,11 @@ final class NodeSlot {
 
     /** Returns a receiver for the node's address. */
     Receiver receiver() {
-        return receiver(node.endpoint(), () -> top == null ? null : top.cell());
+        // A node has a new endpoint in each execution.
+        if (address == null || address.endpoint() != node.endpoint()) {
+            address = receiver(node.endpoint(), () -> top == null ? null : top.cell());
+        }
+        return address;
     }
 
     /**
@@ -93,15 +98,22 @@ final class NodeSlot {
      * @param cell null if there is no such actor
      */
     private void enqueue(ActorCell cell, Envelope envelope, Message arrived) {
-        process.run(arrived.to(), () -> {
-            if (cell != null) {
-                Activity.passOn(arrived, () -> cell.sendMessage(envelope));
-            } else {
-                ActorSystemImpl system = ActorHost.current().system();
-                ActorRef receiver = system.provider().resolveActorRef(system.guardian().path().child(node.name()));
-                system.deadLetters().tell(
-                        new DeadLetter(envelope.message(), envelope.sender(), receiver), envelope.sender());
-            }
-        });
+        process.run(arrived.to(), cell == null
+                ? () -> sendToDeadLetters(envelope)
+                : Activity.passingOn(arrived, new Enqueuing(cell, envelope)));
+    }
+
+    private void sendToDeadLetters(Envelope envelope) {
+        ActorSystemImpl system = ActorHost.current().system();
+        ActorRef receiver = system.provider().resolveActorRef(system.guardian().path().child(node.name()));
+        system.deadLetters().tell(new DeadLetter(envelope.message(), envelope.sender(), receiver), envelope.sender());
+    }
+
+    /** A record instead of a lambda, which only the optimizing compiler allocates quickly. */
+    private record Enqueuing(ActorCell cell, Envelope envelope) implements Runnable {
+        @Override
+        public void run() {
+            cell.sendMessage(envelope);
+        }
     }
 }

@@ -52,9 +52,9 @@ final class AkkaTimer extends Timer implements Cancellable {
             rearm.run();
         }
         if (pool != null && pool.hasFreeThread()) {
-            pool.runNow(owner(), () -> Activity.passOn(this, plan.job));
+            pool.runNow(owner(), Activity.passingOn(this, plan.job));
         } else {
-            plan.process.run(owner(), () -> Activity.passOn(this, () -> plan.executor.execute(plan.job)));
+            plan.process.run(owner(), Activity.passingOn(this, () -> plan.executor.execute(plan.job)));
         }
     }
 

@@ -17,6 +17,7 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import scala.Function0;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
@@ -129,9 +130,33 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     }
 
     private TimerJob send(ActorRef receiver, Object message, ActorRef sender) {
-        Object name = host.texts().timerName(message);
-        return new TimerJob(() -> receiver.tell(message, sender), () -> host.texts().text(name), receiver,
-                !Texts.isNumbered(message));
+        Sending sending = new Sending(receiver, message, sender);
+        return new TimerJob(sending, sending, receiver, !Texts.isNumbered(message));
+    }
+
+    /** The body and the name of a timer that sends a message. Lambdas are slow to allocate until they are optimized. */
+    private final class Sending implements Runnable, Supplier<String> {
+        private final ActorRef receiver;
+        private final Object message;
+        private final ActorRef sender;
+        private final Object name;
+
+        Sending(ActorRef receiver, Object message, ActorRef sender) {
+            this.receiver = receiver;
+            this.message = message;
+            this.sender = sender;
+            name = host.texts().timerName(message);
+        }
+
+        @Override
+        public void run() {
+            receiver.tell(message, sender);
+        }
+
+        @Override
+        public String get() {
+            return host.texts().text(name);
+        }
     }
 
     private TimerJob run(Runnable body) {

@@ -3,6 +3,7 @@ package dev.heddle.invariants.raft;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import java.util.function.IntFunction;
 
@@ -26,16 +27,23 @@ record RaftInvariant(String id, String needs, IntFunction<RaftProperty> factory)
 
         /** The property, or null until a node has a {@link RaftView}. */
         private RaftProperty property;
+        /** The latest view of each node. Casting one class to two interfaces in turn is slow (JDK-8180450). */
+        private RaftView[] views;
 
         @Override
         public Violation afterStep(Cluster cluster, int acted) {
             if (acted < 0) {
                 return null;
             }
-            if (cluster.view(acted) instanceof RaftView view) {
+            NodeView shown = cluster.view(acted);
+            if (property != null && shown != null && shown == views[acted]) {
+                return property.check(cluster, acted, views[acted]);
+            } else if (shown instanceof RaftView view) {
                 if (property == null) {
                     property = factory.apply(cluster.size());
+                    views = new RaftView[cluster.size()];
                 }
+                views[acted] = view;
                 return property.check(cluster, acted, view);
             }
             if (property != null) {
