@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
+import java.lang.invoke.VarHandle;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Rewritten.class)
 class BusyLoopTest {
     private int count;
+    private volatile long version;
 
     private static void spinWhile(BooleanSupplier condition) {
         while (condition.getAsBoolean()) {
@@ -60,6 +63,38 @@ class BusyLoopTest {
             spinWhile(() -> sleeper.isAlive());
         }).withPreemptions().withSteps().transcripts(1).get(0);
         assertTrue(steps.lines().count() < 100, steps);
+    }
+
+    @Test
+    void aLoopThatRereadsAFieldIntoAVariableIsIdle() {
+        String steps = new Simulation(() -> {
+            version = 1;
+            start("writer", () -> {
+                Thread.sleep(200);
+                version = 2;
+            });
+            long seen = version;
+            while (seen % 2 != 0) {
+                VarHandle.fullFence();
+                seen = version;
+            }
+        }).withSteps().transcripts(1).get(0);
+        assertTrue(steps.lines().count() < 100, steps);
+    }
+
+    @Test
+    void aLoopThatFollowsLinksIsNotIdle() {
+        assertEquals("0", transcript(() -> {
+            long startMillis = System.currentTimeMillis();
+            AtomicReference<?> link = null;
+            for (int i = 0; i < 1_000; i++) {
+                link = new AtomicReference<>(link);
+            }
+            while (link != null) {
+                link = (AtomicReference<?>) link.get();
+            }
+            note(System.currentTimeMillis() - startMillis);
+        }));
     }
 
     @Test

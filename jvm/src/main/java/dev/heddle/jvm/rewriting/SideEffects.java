@@ -34,7 +34,7 @@ final class SideEffects implements Opcodes {
     private static final Pattern READ = Pattern.compile("get(Plain|Acquire|Opaque|Count|State|OrDefault|Reference)?"
             + "|is[A-Z]\\w*|contains\\w*|peek\\w*|size|length|sum|compare(To)?|equals|hashCode|valueOf|min|max"
             + "|(int|long|boolean)Value|requireNonNull|(read|write)Lock|currentThread|interrupted|yield"
-            + "|onSpinWait|nanoTime|currentTimeMillis|now|to(Millis|Nanos)");
+            + "|onSpinWait|\\w+Fence|nanoTime|currentTimeMillis|now|to(Millis|Nanos)");
     /** The methods that change nothing if they return false or null. */
     private static final Pattern ATTEMPT =
             Pattern.compile("(weakC|c)ompareAndS\\w+|try(Lock|Acquire)|(offer|poll)(First|Last)?");

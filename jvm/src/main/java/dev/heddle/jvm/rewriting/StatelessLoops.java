@@ -22,7 +22,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * The transformation that marks the loops without a counter, an iterator or any other local variable that one iteration
- * assigns for the next, such as {@code while (!done())}.
+ * assigns for the next, such as {@code while (!done())}. A variable that only holds the latest value of a field is no
+ * such state.
  */
 final class StatelessLoops implements Opcodes {
     private final MethodNode method;
@@ -105,13 +106,32 @@ final class StatelessLoops implements Opcodes {
             defined.set(slot, !TOP.equals(type));
             slot += LONG.equals(type) || DOUBLE.equals(type) ? 2 : 1;
         }
+        BitSet assigned = new BitSet();
+        List<VarInsnNode> stores = new ArrayList<>();
         for (int i = first; i < last; i++) {
-            if (code[i] instanceof IincInsnNode increment && defined.get(increment.var)
-                    || code[i] instanceof VarInsnNode store && store.getOpcode() >= ISTORE && defined.get(store.var)) {
+            if (code[i] instanceof IincInsnNode increment && defined.get(increment.var)) {
                 return false;
+            } else if (code[i] instanceof VarInsnNode store && store.getOpcode() >= ISTORE) {
+                assigned.set(store.var);
+                stores.add(store);
             }
         }
-        return true;
+        return stores.stream().allMatch(store -> !defined.get(store.var) || rereads(store, assigned));
+    }
+
+    /** Returns true if a store copies a field or an atomic that is reached without any of the assigned variables. */
+    private static boolean rereads(VarInsnNode store, BitSet assigned) {
+        AbstractInsnNode source = store.getPrevious();
+        while (source.getOpcode() == GETFIELD || source.getOpcode() == CHECKCAST || source.getOpcode() == DUP
+                || source.getOpcode() == DUP2 || source instanceof MethodInsnNode call && readsAtomic(call)) {
+            source = source.getPrevious();
+        }
+        return source.getOpcode() == GETSTATIC
+                || source.getOpcode() == ALOAD && !assigned.get(((VarInsnNode) source).var);
+    }
+
+    private static boolean readsAtomic(MethodInsnNode call) {
+        return call.owner.startsWith("java/util/concurrent/atomic/") && (call.name + call.desc).startsWith("get()");
     }
 
     /** Returns false if the code has a second entry, or if a frame uses its first label to identify a new object. */
