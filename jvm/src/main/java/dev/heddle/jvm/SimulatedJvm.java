@@ -297,6 +297,7 @@ public final class SimulatedJvm {
     /** Releases the application objects that only the race detector still references. */
     public void forgetAccesses() {
         accesses.nearMisses.clear();
+        world.preemptions().forgetObjects();
         runOutside(accesses.notes::clear);
     }
 

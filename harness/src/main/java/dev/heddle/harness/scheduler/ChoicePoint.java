@@ -27,6 +27,11 @@ public final class ChoicePoint {
         return site;
     }
 
+    /** Returns true if two accesses to a variable have the same thread and object, and both read or both write. */
+    boolean repeats(ChoicePoint other) {
+        return target == other.target && site.writes() == other.site.writes() && thread.equals(other.thread);
+    }
+
     /** Returns true if the order of two points can matter: they access the same variable, and one of them writes. */
     boolean racesWith(ChoicePoint other) {
         return target == other.target && (site.writes() || other.site.writes())

@@ -7,9 +7,11 @@ public enum Granularity {
     /** All {@link #SYNCHRONIZATION} operations, plus the application's plain accesses to shared memory. */
     MEMORY,
     /** The synchronization in the application and in the code that it calls. */
-    LIBRARIES;
+    LIBRARIES,
+    /** All of these. */
+    ALL;
 
     public boolean includes(Site site) {
-        return site.granularity() == SYNCHRONIZATION || site.granularity() == this;
+        return this == ALL || site.granularity() == SYNCHRONIZATION || site.granularity() == this;
     }
 }

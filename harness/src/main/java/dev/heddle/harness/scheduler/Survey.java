@@ -1,5 +1,6 @@
 package dev.heddle.harness.scheduler;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,12 @@ public final class Survey {
     private final Map<Site, Map<String, Integer>> visits = new LinkedHashMap<>();
     private final Set<String> shared = new HashSet<>();
     private final Set<String> contended = new HashSet<>();
+    /** The accesses that were a thread's last read or write of an object before another thread's racing access. */
+    private final Map<Site, List<Visit>> races = new LinkedHashMap<>();
     private int steps;
+
+    /** @param number the 1-based position among the thread's visits to a site */
+    record Visit(String thread, int number) {}
 
     public void addStep() {
         steps++;
@@ -24,6 +30,15 @@ public final class Survey {
 
     public void addOperation(ChoicePoint point) {
         visits.computeIfAbsent(point.site(), site -> new LinkedHashMap<>()).merge(point.thread(), 1, Integer::sum);
+    }
+
+    /** Returns the number of visits so far by a point's thread to its site. */
+    int visits(ChoicePoint point) {
+        return visits.get(point.site()).get(point.thread());
+    }
+
+    void addRace(ChoicePoint first, int visit) {
+        races.computeIfAbsent(first.site(), site -> new ArrayList<>()).add(new Visit(first.thread(), visit));
     }
 
     /** @param nearMiss true if two threads accessed the same object in close succession, and one modified it */
@@ -43,6 +58,16 @@ public final class Survey {
     /** Returns the sites that access a variable with a near miss, in the order in which they were first reached. */
     List<Site> nearMisses(Granularity granularity) {
         return sites(granularity, contended).toList();
+    }
+
+    /** Returns the sites at which a race begins, in the order in which they were first reached. */
+    List<Site> raceSites() {
+        return sites(Granularity.ALL, shared).filter(races::containsKey).toList();
+    }
+
+    /** Returns the visits to a site with which a race begins. */
+    List<Visit> races(Site site) {
+        return races.get(site);
     }
 
     /** Returns the number of accesses to a variable by each thread. */

@@ -1,9 +1,12 @@
 package dev.heddle.harness.scheduler;
 
 import dev.heddle.harness.random.Rng;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /**
  * The configuration of a scheduling algorithm for one execution. Consecutive turns cycle through the granularities,
@@ -11,38 +14,58 @@ import java.util.Set;
  *
  * @param number the number of earlier turns of the same algorithm
  * @param maxDepth the greatest depth for PCT
- * @param trapGroups the most turns that TSVD may take to visit all near misses of one granularity
+ * @param trapGroups the most turns that TSVD may take to visit all races, or the near misses of one granularity
  */
 public record Turn(Algorithm algorithm, long number, int maxDepth, int trapGroups) {
-    private static final List<Granularity> GRANULARITIES = List.of(Granularity.values());
+    private static final List<Granularity> GRANULARITIES =
+            List.of(Granularity.SYNCHRONIZATION, Granularity.MEMORY, Granularity.LIBRARIES);
 
     /** The algorithms. Those that need near misses fall back to the others if there are none. */
     public enum Algorithm {
         PCT, POS, SURW, TSVD
     }
 
+    /**
+     * The scheduler for one test in one execution.
+     *
+     * @param granularity the operations that the scheduler orders
+     */
+    public record Setup(Scheduler scheduler, Granularity granularity) {
+
+        /** Returns true if the scheduler must see a test from its start, because it waits for a particular visit. */
+        public boolean countsVisits() {
+            return scheduler instanceof Reversal;
+        }
+    }
+
+    /** Every {@code trapGroups}-th site of a list, beginning at an index. */
+    private record TrapGroup(Granularity granularity, List<Site> sites, int first) {}
+
     public Granularity plannedGranularity() {
         return GRANULARITIES.get((int) (number % GRANULARITIES.size()));
     }
 
+    public Setup setup(Survey survey, Rng rng) {
+        List<TrapGroup> groups = algorithm == Algorithm.TSVD ? groups(survey) : List.of();
+        if (groups.isEmpty()) {
+            return new Setup(scheduler(survey, rng), granularity(survey));
+        }
+        TrapGroup group = groups.get((int) (number % groups.size()));
+        return new Setup(trap(group, number / groups.size(), survey, rng), group.granularity);
+    }
+
     /** Returns the planned granularity, unless only plain accesses have near misses. */
-    public Granularity granularity(Survey survey) {
-        return usable(plannedGranularity(), survey);
-    }
-
-    private static Granularity usable(Granularity granularity, Survey survey) {
-        return survey.nearMisses(granularity).isEmpty() && !survey.nearMisses(Granularity.MEMORY).isEmpty()
+    private Granularity granularity(Survey survey) {
+        return survey.nearMisses(plannedGranularity()).isEmpty() && !survey.nearMisses(Granularity.MEMORY).isEmpty()
                 ? Granularity.MEMORY
-                : granularity;
+                : plannedGranularity();
     }
 
-    /** Returns the scheduler for one execution. */
+    /** Returns the scheduler for an execution without traps. */
     public Scheduler scheduler(Survey survey, Rng rng) {
         Granularity granularity = granularity(survey);
         List<Site> sites = survey.nearMisses(granularity);
-        if (algorithm == Algorithm.TSVD && !sites.isEmpty()) {
-            return tsvd(sites, turnsWith(sites, survey), rng);
-        } else if (algorithm == Algorithm.SURW && !sites.isEmpty()) {
+        if (algorithm == Algorithm.SURW && !sites.isEmpty()) {
             String variable = rng.pick(sites).variable();
             return new Surw(variable, survey.accesses(variable, granularity), rng);
         }
@@ -51,24 +74,35 @@ public record Turn(Algorithm algorithm, long number, int maxDepth, int trapGroup
                 : new Pct(1 + (int) (number % maxDepth), survey.length(granularity), rng);
     }
 
-    /** Returns the number of earlier turns that had the same near misses. */
-    private long turnsWith(List<Site> sites, Survey survey) {
-        int cycle = GRANULARITIES.size();
-        return GRANULARITIES.stream().filter(other -> survey.nearMisses(usable(other, survey)).equals(sites))
-                .mapToLong(other -> number / cycle + (other.ordinal() < number % cycle ? 1 : 0)).sum();
+    /** Returns one pass over the near misses that each granularity adds, and over the races of all granularities. */
+    private List<TrapGroup> groups(Survey survey) {
+        List<TrapGroup> groups = new ArrayList<>();
+        for (Granularity granularity : Granularity.values()) {
+            List<Site> sites = granularity == Granularity.ALL ? survey.raceSites()
+                    : survey.nearMisses(granularity).stream().filter(site -> site.granularity() == granularity)
+                            .toList();
+            for (int first = 0; first < Math.min(sites.size(), trapGroups); first++) {
+                groups.add(new TrapGroup(granularity, sites, first));
+            }
+        }
+        groups.sort(Comparator.comparingInt(TrapGroup::first));
+        return groups;
     }
 
     /**
-     * Traps each group of sites in turn. The first two passes otherwise keep the default schedule, one for each way to
-     * end a wait. Later passes regroup the sites, and give the threads random priorities.
+     * Traps a group of sites. At near misses, the first two passes otherwise keep the default schedule, one for each
+     * way to end a wait. Later passes regroup the sites, and give the threads random priorities.
      */
-    private Scheduler tsvd(List<Site> sites, long turn, Rng rng) {
-        int groups = Math.min(sites.size(), trapGroups);
-        long pass = turn / groups;
-        Set<Site> traps = new HashSet<>();
-        for (int i = (int) (turn % groups); i < sites.size(); i += groups) {
-            traps.add(pass < 2 || groups == sites.size() ? sites.get(i) : rng.pick(sites));
+    private Scheduler trap(TrapGroup group, long pass, Survey survey, Rng rng) {
+        List<Site> traps = new ArrayList<>();
+        for (int i = group.first; i < group.sites.size(); i += trapGroups) {
+            traps.add(pass < 2 || group.sites.size() <= trapGroups ? group.sites.get(i) : rng.pick(group.sites));
         }
-        return new Tsvd(traps, pass % 2 == 1, pass < 2 ? Scheduler.DEFAULT : new Pct(1, 0, rng));
+        if (group.granularity == Granularity.ALL) {
+            Map<Site, Survey.Visit> visits = new HashMap<>();
+            traps.forEach(site -> visits.put(site, rng.pick(survey.races(site))));
+            return new Reversal(visits, rng);
+        }
+        return new Tsvd(new HashSet<>(traps), pass % 2 == 1, pass < 2 ? Scheduler.DEFAULT : new Pct(1, 0, rng));
     }
 }

@@ -47,7 +47,7 @@ public record Profile(int size, Turn turn, double stallRate,
     /** The algorithms of consecutive executions. */
     private static final List<Algorithm> PORTFOLIO = List.of(Algorithm.POS, Algorithm.TSVD, Algorithm.PCT,
             Algorithm.POS, Algorithm.TSVD, Algorithm.SURW);
-    private static final int TRAP_GROUPS = 10;
+    private static final int TRAP_GROUPS = 8;
     private static final int SHALLOW_TURNS = 8;
 
     /** The total delay that a program must tolerate, and the fraction of undisturbed time that is credited back. */

@@ -4,11 +4,13 @@ import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.scheduler.ChoicePoint;
 import dev.heddle.harness.scheduler.Survey;
+import dev.heddle.harness.scheduler.Surveyor;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /** The surveys of tests that run one after the other. */
@@ -28,9 +30,19 @@ public final class Surveys {
     /** Surveys an execution, starting before any code runs. Returns the action to run before each step. */
     public Runnable record(World world) {
         world.preemptions().depth(Depth.LIBRARIES);
-        world.preemptions().search((operation, canStop) -> {
-            add(operation, world, current());
-            return false;
+        Surveyor surveyor = new Surveyor();
+        world.preemptions().search(new Preemptions.Preemptor() {
+            @Override
+            public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
+                add(operation, world, current());
+                surveyor.record(choicePoint(operation, world), runsAlone(operation, world), current());
+                return false;
+            }
+
+            @Override
+            public void forgetObjects() {
+                surveyor.forgetObjects();
+            }
         });
         return () -> current().addStep();
     }

@@ -73,6 +73,10 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     }
 
     private static Depth depth(Profile profile) {
+        if (profile.turn().algorithm() == Turn.Algorithm.TSVD) {
+            // Each test has its own sequence of traps.
+            return Depth.LIBRARIES;
+        }
         Granularity wanted = profile.turn().plannedGranularity();
         return wanted == Granularity.MEMORY ? Depth.APPLICATION
                 : profile.goesBeyondSurvey() ? Depth.JDK
@@ -84,13 +88,15 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
             test = surveys.runningTest();
             Survey survey = surveys.current();
             rng = Rng.ofExecution(seed, test);
-            scheduler = profile.turn().scheduler(survey, rng);
-            granularity = profile.turn().granularity(survey);
+            Turn.Setup setup = profile.turn().setup(survey, rng);
+            scheduler = setup.scheduler();
+            granularity = setup.granularity();
             int length = survey.length(granularity);
             packets = new AtPackets(world.network().impairments().onLoopback(), profile.packetRate(), rng.fork());
             budget = new DelayBudget();
             looksAhead = profile.turn().algorithm() == Turn.Algorithm.TSVD || rng.chance(Profile.OFTEN);
-            skipped = length > Profile.MAX_SIZE && rng.chance(Profile.OFTEN) ? rng.nextInt(length) : 0;
+            boolean maySkip = length > Profile.MAX_SIZE && !setup.countsVisits();
+            skipped = maySkip && rng.chance(Profile.OFTEN) ? rng.nextInt(length) : 0;
             maxDeviations = world.deviations().count() + profile.size();
         }
     }

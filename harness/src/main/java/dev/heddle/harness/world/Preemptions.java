@@ -79,6 +79,9 @@ public final class Preemptions {
             return true;
         }
 
+        /** Drops all references to the targets of earlier operations. */
+        default void forgetObjects() {}
+
         /**
          * Called after each step of a node with preempted code. Returns the resumption that should run now, or null.
          *
@@ -139,6 +142,13 @@ public final class Preemptions {
     /** Lets a search choose the preemptions from now on. */
     public void search(Preemptor decisions) {
         preemptor = decisions;
+    }
+
+    /** Called before a garbage collection, which the search must not affect. */
+    public void forgetObjects() {
+        if (preemptor != null) {
+            preemptor.forgetObjects();
+        }
     }
 
     public Depth depth() {

@@ -93,6 +93,21 @@ class SchedulersTest {
     }
 
     @Test
+    void aPassTrapsEachNearMissOnceAndReversesEachRaceAtItsLastAccess() {
+        Survey survey = new Survey();
+        Surveyor surveyor = new Surveyor();
+        survey.addSharedVariable("x", true);
+        run(enabled -> {
+            survey.addOperation(enabled.get(0));
+            surveyor.record(enabled.get(0), false, survey);
+            return enabled.get(0);
+        }, "aaaa", "bb");
+        assertEquals(List.of("bbaaaa", "aaabba", "aaaabb"), IntStream.range(0, 3)
+                .mapToObj(number -> new Turn(Turn.Algorithm.TSVD, number, 1, 2).setup(survey, new Rng(1)))
+                .map(setup -> run(setup.scheduler(), "aaaa", "bb")).toList());
+    }
+
+    @Test
     void tsvdCanLetOneRacingAccessIntoEachIterationOfALoop() {
         assertEquals("aCcbacbc", run(new Tsvd(Set.of(site('b')), true, Scheduler.DEFAULT), "abab", "Cccc"));
     }

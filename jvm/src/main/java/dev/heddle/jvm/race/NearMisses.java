@@ -1,5 +1,6 @@
 package dev.heddle.jvm.race;
 
+import dev.heddle.harness.scheduler.Surveyor;
 import dev.heddle.harness.world.Preemptions.Sharing;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,10 +14,6 @@ import java.util.Set;
  * conflict. A variable represents either a field or all instances of a class.
  */
 public final class NearMisses {
-
-    /** The number of objects per variable whose last access is remembered. */
-    private static final int RECENT = 12;
-
     private final Set<String> shared;
     private final Map<String, Recent> variables = new HashMap<>();
 
@@ -40,7 +37,7 @@ public final class NearMisses {
                 i++;
             }
             if (i == uses.size()) {
-                Use fresh = i < RECENT ? new Use() : uses.remove(i - 1);
+                Use fresh = i < Surveyor.RECENT ? new Use() : uses.remove(i - 1);
                 fresh.object = object;
                 fresh.user = null;
                 uses.add(0, fresh);
