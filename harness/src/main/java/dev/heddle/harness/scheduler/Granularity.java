@@ -8,7 +8,7 @@ public enum Granularity {
     MEMORY,
     /** The synchronization in the application and in the code that it calls. */
     LIBRARIES,
-    /** All of these. */
+    /** The operations of all other granularities. */
     ALL;
 
     public boolean includes(Site site) {

@@ -45,10 +45,16 @@ public record Turn(Algorithm algorithm, long number, int maxDepth, int trapGroup
         return GRANULARITIES.get((int) (number % GRANULARITIES.size()));
     }
 
+    /** Returns the scheduler for one execution. */
+    public Scheduler scheduler(Survey survey, Rng rng) {
+        return setup(survey, rng).scheduler();
+    }
+
+    /** Returns the scheduler for one execution, together with its granularity. */
     public Setup setup(Survey survey, Rng rng) {
         List<TrapGroup> groups = algorithm == Algorithm.TSVD ? groups(survey) : List.of();
         if (groups.isEmpty()) {
-            return new Setup(scheduler(survey, rng), granularity(survey));
+            return new Setup(withoutTraps(survey, rng), granularity(survey));
         }
         TrapGroup group = groups.get((int) (number % groups.size()));
         return new Setup(trap(group, number / groups.size(), survey, rng), group.granularity);
@@ -61,8 +67,7 @@ public record Turn(Algorithm algorithm, long number, int maxDepth, int trapGroup
                 : plannedGranularity();
     }
 
-    /** Returns the scheduler for an execution without traps. */
-    public Scheduler scheduler(Survey survey, Rng rng) {
+    private Scheduler withoutTraps(Survey survey, Rng rng) {
         Granularity granularity = granularity(survey);
         List<Site> sites = survey.nearMisses(granularity);
         if (algorithm == Algorithm.SURW && !sites.isEmpty()) {
