@@ -4,6 +4,7 @@ import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
@@ -124,5 +125,16 @@ class LanguageTest {
     @Test
     void theInitializerOfAnEnumReadsTheVirtualClock() {
         assertEquals("1767225600000", transcript(() -> note(Registry.INSTANCE.createdMillis)));
+    }
+
+    private StringBuilder missingText;
+    private long[] missingNumbers;
+
+    @Test
+    void aNullPointerExceptionNamesTheField() {
+        assertEquals("Cannot invoke \"java.lang.StringBuilder.setLength(int)\" because \"this.missingText\" is null",
+                assertThrows(NullPointerException.class, () -> missingText.setLength(1)).getMessage());
+        assertEquals("Cannot store to long array because \"this.missingNumbers\" is null",
+                assertThrows(NullPointerException.class, () -> missingNumbers[0] = 1).getMessage());
     }
 }

@@ -98,27 +98,25 @@ final class Code implements Opcodes {
 
     /**
      * Returns instructions that leave the values on top of the stack unchanged, and run {@code use} with copies of the
-     * first {@code copies} of these values.
+     * first {@code copies} of these values. The first value stays on the stack, so that the message of a
+     * {@link NullPointerException} still names its origin.
      */
     static InsnList withCopies(MethodNode method, List<Type> values, int copies, InsnList use) {
-        InsnList list = new InsnList();
         if (copies == 0) {
             return use;
-        } else if (values.size() == 1 && values.get(0).getSize() == 1) {
-            list.add(new InsnNode(DUP));
-            list.add(use);
-            return list;
         }
+        InsnList list = of(new InsnNode(values.get(0).getSize() == 1 ? DUP : DUP2));
+        List<Type> spilled = values.subList(1, values.size());
         int local = method.maxLocals;
-        for (Type value : values) {
+        for (Type value : spilled) {
             list.insert(new VarInsnNode(value.getOpcode(ISTORE), local));
             local += value.getSize();
         }
-        list.add(load(values.subList(0, copies), method.maxLocals));
+        list.add(load(spilled.subList(0, copies - 1), method.maxLocals));
         list.add(use);
-        list.add(load(values, method.maxLocals));
+        list.add(load(spilled, method.maxLocals));
         local = method.maxLocals;
-        for (Type value : values) {
+        for (Type value : spilled) {
             if (value.getSort() >= Type.ARRAY) {
                 // Clear the temporary variable, so that the object can be garbage collected.
                 list.add(of(new InsnNode(ACONST_NULL), new VarInsnNode(ASTORE, local)));
