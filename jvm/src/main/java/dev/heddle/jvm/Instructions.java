@@ -227,14 +227,6 @@ public final class Instructions {
         }
     }
 
-    /** Called with the item that the code has removed from a queue or a list, or with null if there was none. */
-    public static void took(Object item) {
-        Spinning spinning = item == null ? null : Spinning.current();
-        if (spinning != null) {
-            spinning.draining = true;
-        }
-    }
-
     /** Called at the start of a {@code catch} block. */
     public static void recover(Object thrown) {
         Spinning.countException((Throwable) thrown);

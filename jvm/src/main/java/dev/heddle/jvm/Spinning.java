@@ -26,12 +26,13 @@ final class Spinning {
     static final int YIELD_NANOS = 5_000;
     /** The cost of {@link Thread#start}. */
     private static final int START_NANOS = 1_000;
-    /** The simulated cost of operations that capture a stack trace. Applies only in loops without a counter. */
-    private static final int EXCEPTION_NANOS = 10_000;
-    private static final int MOCK_NANOS = 100_000;
-    /** The ratio of simulated to real costs. Not applied to loops that drain a queue, because they terminate anyway. */
-    private static final int OVERCHARGE = 10;
-    /** The simulated cost of a loop iteration in a thread leaked by an earlier test. */
+    /**
+     * The costs of the slow operations, which capture a stack trace. Only loops without a local counter pay them. These
+     * are the real costs, because such a loop may still be finite, and have a deadline.
+     */
+    private static final int EXCEPTION_NANOS = 2_000;
+    private static final int MOCK_NANOS = 10_000;
+    /** The cost of any loop iteration in a thread that an earlier test left behind. */
     private static final int LEFTOVER_NANOS = 5;
 
     /** The accumulated cost at which a thread first pauses, and the pause length for a thread that yields. */
@@ -49,6 +50,11 @@ final class Spinning {
     /** The ratio of the time waited so far to the next pause. Pauses keep growing, so a long wait needs few steps. */
     private static final int PRECISION = 100;
     private static final long LONGEST_PAUSE_NANOS = 100_000_000;
+    /**
+     * The most work between two pauses of a leftover thread, or of a loop of slow operations. After a second, such a
+     * thread gets less and less of its processor, down to a tenth.
+     */
+    private static final long THROTTLED_NANOS = LONGEST_PAUSE_NANOS / 10;
 
     /**
      * The simulated time that a loop in a handler or task may take, as a multiple of its CPU time limit. An application
@@ -59,8 +65,6 @@ final class Spinning {
     private static final int MAX_EMPTY_SELECTS = 10;
     final IdleDetector idle = new IdleDetector();
     final LoopSampler sampler = new LoopSampler();
-    /** True if the thread has taken an item from a queue since it was last charged for slow operations. */
-    boolean draining;
     private final SimulatedThread thread;
     private final CaughtExceptions exceptions = new CaughtExceptions();
     private final Tracing tracing = new Tracing();
@@ -109,7 +113,6 @@ final class Spinning {
         emptySelects = 0;
         exceptions.reset();
         slowNanos = 0;
-        draining = false;
         idle.reset();
         pausedNanos = 0;
         waitedNanos = 0;
@@ -234,12 +237,11 @@ final class Spinning {
         if (slowNanos == 0) {
             return;
         }
-        long nanos = draining && sampler.isRepeating() ? slowNanos / OVERCHARGE : slowNanos;
+        long nanos = slowNanos;
         slowNanos = 0;
-        draining = false;
         if (!sampler.isRepeating()) {
             spend(nanos);
-        } else if ((owedNanos += nanos) >= dueNanos) {
+        } else if ((owedNanos += nanos) >= Math.min(dueNanos, THROTTLED_NANOS)) {
             owedNanos = 0;
             pause(FIRST_PAUSE_NANOS);
         }
@@ -372,8 +374,7 @@ final class Spinning {
             waitedNanos += nanos;
             dueNanos = nextPause(FIRST_PAUSE_NANOS);
             if (thread.membership.isLeftover()) {
-                // After one second, gradually throttle the thread to a tenth of a CPU.
-                dueNanos = Math.min(dueNanos, LONGEST_PAUSE_NANOS / 10);
+                dueNanos = Math.min(dueNanos, THROTTLED_NANOS);
             }
             sleep(nanos);
         }

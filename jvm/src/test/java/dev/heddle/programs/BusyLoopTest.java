@@ -146,9 +146,9 @@ class BusyLoopTest {
     }
 
     @Test
-    void aLoopThatKeepsCallingAMockTakesTime() {
+    void aLoopThatKeepsCallingAMockPaysTheRealCost() {
         long millis = millisOfMockCalls(() -> count++ < 10_000);
-        assertTrue(millis > 900 && millis < 1_100, millis + " ms");
+        assertTrue(millis > 90 && millis < 110, millis + " ms");
     }
 
     @Test
@@ -156,6 +156,12 @@ class BusyLoopTest {
         Queue<String> queue = new ConcurrentLinkedQueue<>(Collections.nCopies(10_000, ""));
         long millis = millisOfMockCalls(() -> queue.poll() != null);
         assertTrue(millis > 90 && millis < 110, millis + " ms");
+    }
+
+    @Test
+    void aLongLoopAroundAMockSlowsDown() {
+        long millis = millisOfMockCalls(() -> count++ < 400_000);
+        assertTrue(millis > 15_000 && millis < 20_000, millis + " ms");
     }
 
     private static long millisOfMockCalls(BooleanSupplier condition) {

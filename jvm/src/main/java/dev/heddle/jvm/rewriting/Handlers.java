@@ -46,7 +46,6 @@ public final class Handlers {
         CHANGE("change"),
         ATTEMPTED("attempted"),
         INDIRECT_CALL("indirectCall"),
-        TOOK("took"),
         RECOVER("recover"),
         TICK("tick"),
         OPERATION("operation"),

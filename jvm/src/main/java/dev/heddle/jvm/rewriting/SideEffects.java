@@ -2,9 +2,7 @@ package dev.heddle.jvm.rewriting;
 
 import dev.heddle.jvm.lines.BranchProbes;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,9 +36,6 @@ final class SideEffects implements Opcodes {
     /** The methods that change nothing if they return false or null. */
     private static final Pattern ATTEMPT =
             Pattern.compile("(weakC|c)ompareAndS\\w+|try(Lock|Acquire)|(offer|poll)(First|Last)?");
-    /** The calls that take an item from a queue or a list. */
-    private static final Pattern TAKE = Pattern.compile(
-            "java/util/(concurrent/)?\\w*(Queue|Deque|List|Stack)\\.(poll|take|remove|pop)(First|Last)?");
 
     private enum Effect {
         NONE, ORDERED_READ, IF_TRUE, IF_NOT_NULL, INDIRECT, CHANGE, CATCH
@@ -49,7 +44,6 @@ final class SideEffects implements Opcodes {
     private final Classes classes;
     private final MethodNode method;
     private final Map<AbstractInsnNode, Effect> effects = new LinkedHashMap<>();
-    private final List<MethodInsnNode> takes = new ArrayList<>();
 
     /**
      * Finds the side effects in a method's original code. A single marker covers all side effects up to the next call
@@ -66,10 +60,6 @@ final class SideEffects implements Opcodes {
                 effects.put(instruction, effect);
                 marked = effect == Effect.CHANGE;
             }
-            if (instruction instanceof MethodInsnNode call && call.desc.endsWith(")Ljava/lang/Object;")
-                    && TAKE.matcher(call.owner + "." + call.name).matches()) {
-                takes.add(call);
-            }
             // A callee may contain an idle loop, which the next side effect has to end.
             marked &= !(instruction instanceof MethodInsnNode call) || call.owner.startsWith("java/lang/String");
         }
@@ -83,9 +73,6 @@ final class SideEffects implements Opcodes {
 
     void mark(Handlers handlers) {
         InsnList code = method.instructions;
-        for (MethodInsnNode take : takes) {
-            code.insert(take, Code.of(new InsnNode(DUP), Code.call(handlers.get(Handlers.Fixed.TOOK))));
-        }
         effects.forEach((instruction, effect) -> {
             if (effect == Effect.CHANGE) {
                 code.insertBefore(instruction, Code.call(handlers.get(Handlers.Fixed.CHANGE)));
