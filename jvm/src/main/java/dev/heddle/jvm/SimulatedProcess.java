@@ -6,7 +6,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.random.Mix64;
-import dev.heddle.harness.suite.LeftoverThreads;
+import dev.heddle.harness.suite.LeftoverWork;
 import dev.heddle.harness.world.Census;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
@@ -35,7 +35,7 @@ public final class SimulatedProcess {
     private final List<Runnable> onKill = new ArrayList<>();
     /** The suspended threads that may be busy-waiting, and have already observed all writes by other threads. */
     final List<Spinning> probing = new ArrayList<>();
-    LeftoverThreads leftovers = new LeftoverThreads();
+    LeftoverWork leftovers = new LeftoverWork();
     StaticState statics;
     ClassLoader loader;
     /** The environment variables, or null if they are those of Heddle's own process. */
@@ -80,7 +80,7 @@ public final class SimulatedProcess {
         incarnation = node == null ? 0 : node.incarnation();
     }
 
-    public void trackLeftovers(LeftoverThreads tracker) {
+    public void trackLeftovers(LeftoverWork tracker) {
         leftovers = tracker;
         tracker.numberEventsBy(jvm.port::nextSerial);
     }

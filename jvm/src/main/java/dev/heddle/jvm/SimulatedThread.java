@@ -12,7 +12,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
-import dev.heddle.harness.suite.LeftoverThreads;
+import dev.heddle.harness.suite.LeftoverWork;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.spin.WakeUp;
@@ -40,7 +40,7 @@ public final class SimulatedThread {
 
     final SimulatedProcess process;
     final Spinning spinning = new Spinning(this);
-    final LeftoverThreads.Membership membership;
+    final LeftoverWork.Membership membership;
     /** The objects whose intrinsic locks the thread has taken; it may have released some of them since. */
     final List<Object> locked = new ArrayList<>();
     String name;
@@ -147,7 +147,7 @@ public final class SimulatedThread {
     void mount(Carrier on, Endpoint actor) {
         owner = actor;
         state = State.RUNNING;
-        membership.handle(pool == null ? null : process.jvm.port.handled());
+        membership.reassign();
         real.borrow(on);
         beginRunning();
     }

@@ -141,7 +141,7 @@ public final class Deviations {
         }
         pending.wasReady = true;
         String label = pending instanceof Timer ? "timer-message" : pending.label();
-        long usual = label.equals(RESUME) ? RESUME_MICROS : STEP_MICROS;
+        long usual = label.equals(RESUME) ? RESUME_MICROS : Math.max(STEP_MICROS, pending.leftoverMicros);
         return postponed(pending, label, nowNanos + usual * NANOS_PER_MICRO);
     }
 

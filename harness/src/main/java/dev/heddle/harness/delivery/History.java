@@ -19,6 +19,7 @@ public final class History {
     /** The number of messages, timers and tasks created before the current step. */
     private int createdBeforeStep;
     private Consumer<Pending> watcher;
+    private Consumer<Action> stepWatcher;
     private int size;
     private boolean forgets;
     private boolean persisted;
@@ -58,6 +59,14 @@ public final class History {
         if (chosen) {
             performed.add(action);
         }
+        if (stepWatcher != null) {
+            stepWatcher.accept(action);
+        }
+    }
+
+    /** Sets the listener that receives the action of each step, before it takes effect. */
+    public void watchSteps(Consumer<Action> listener) {
+        stepWatcher = listener;
     }
 
     /** Returns a number that changes with each step. */

@@ -47,6 +47,9 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** The time at which this event would be due without its postponement. Used only in the default schedule. */
     long usualNanos;
 
+    /** The shortest wait of an event that is {@linkplain #isLeftover left over}, or 0. */
+    int leftoverMicros;
+
     private ChoicePoint choicePoint;
 
     Pending(Endpoint receiver) {
@@ -98,6 +101,16 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** Returns the position among all messages, timers and tasks created in the execution. */
     public final long serial() {
         return serial;
+    }
+
+    /** Returns true if this event was created by work that an earlier test left behind. */
+    public final boolean isLeftover() {
+        return leftoverMicros > 0;
+    }
+
+    /** Marks this event as {@linkplain #isLeftover left over}. Once ready, it waits for at least the given time. */
+    public final void markLeftover(int waitMicros) {
+        leftoverMicros = waitMicros;
     }
 
     /**

@@ -26,7 +26,7 @@ public final class TestProgress {
     public static final String FIXTURE = "(fixture)";
 
     private final LongSupplier step;
-    private final LeftoverThreads leftovers = new LeftoverThreads();
+    private final LeftoverWork leftovers = new LeftoverWork();
     private final Set<String> planned = new LinkedHashSet<>();
     private final Map<String, TestResult> results = new LinkedHashMap<>();
     private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
@@ -123,7 +123,7 @@ public final class TestProgress {
 
     // ---- called by the simulation ----
 
-    public LeftoverThreads leftovers() {
+    public LeftoverWork leftovers() {
         return leftovers;
     }
 

@@ -82,6 +82,11 @@ final class TestSystem implements TargetSystem {
         this.world = world;
         world.deviations().enable();
         world.history().watch(this::created);
+        world.history().watchSteps(action -> {
+            if (progress != null && action instanceof Pending pending) {
+                progress.leftovers().beginStep(pending);
+            }
+        });
         jvm = new SimulatedJvm(world, program.loader(), initial);
         jvm.races().onFailure(this::raced);
         if (program.loader() instanceof RewriterOwner owner) {
@@ -126,6 +131,7 @@ final class TestSystem implements TargetSystem {
 
     private void runTests() {
         main = Thread.currentThread();
+        progress.leftovers().beginTests();
         try {
             LocalServer.offerConfigured(process);
             program.run();
@@ -157,9 +163,13 @@ final class TestSystem implements TargetSystem {
     }
 
     private void created(Pending pending) {
+        if (progress == null) {
+            return;
+        }
+        progress.leftovers().created(pending);
         boolean waitOfTest = pending.receiver().name().equals(TestProgram.NODE)
                 && (pending instanceof Timer || pending.label().equals(Deviations.RESUME));
-        if (progress != null && !waitOfTest) {
+        if (!waitOfTest) {
             progress.createdWork();
         }
     }

@@ -4,13 +4,21 @@ import dev.heddle.harness.delivery.Pending;
 import java.util.function.LongSupplier;
 
 /**
- * The boundary between the running test's threads and those that earlier tests left behind. A thread is left over until
- * a thread of the running test wakes it. Its work does not count towards the test's limits.
+ * The boundary between the running test's work and the work that earlier tests left behind, which does not count
+ * towards the test's limits. A thread is left over until the running test wakes it. A message, timer or task is left
+ * over if an earlier test or other leftover work created it.
  */
-public final class LeftoverThreads {
+public final class LeftoverWork {
+    /** The number of leftover events after which their waits double, so that a long test needs few extra steps. */
+    private static final int EVENTS_PER_DOUBLING = 250_000;
+    /** Limits these waits to about a millisecond. */
+    private static final int MAX_DOUBLINGS = 10;
+
     private LongSupplier nextSerial = () -> 0;
     /** The serial number of the running test's first event. */
     private long firstSerial;
+    /** The number of leftover events created during the running test. */
+    private long events;
     private Membership last = new Membership();
     private volatile boolean running;
 
@@ -32,9 +40,10 @@ public final class LeftoverThreads {
             }
         }
 
-        /** Assigns the thread to the test that created a task, or to all tests if the task is null. */
-        public void handle(Pending task) {
-            serial = task == null ? Long.MAX_VALUE : task.serial();
+        /** Assigns a worker to the test that the running work belongs to. */
+        public void reassign() {
+            serial = 0;
+            inherit();
         }
 
         /** Records that this thread is the running one. */
@@ -51,6 +60,23 @@ public final class LeftoverThreads {
         nextSerial = serials;
     }
 
+    /** Assigns the running thread to all tests. */
+    public void beginTests() {
+        last.serial = Long.MAX_VALUE;
+    }
+
+    /** Records that a step begins with the given message, timer or task. */
+    public void beginStep(Pending pending) {
+        running = pending.isLeftover() || pending.serial() < firstSerial;
+    }
+
+    /** Records that the running work creates a message, timer or task. */
+    public void created(Pending pending) {
+        if (running) {
+            pending.markLeftover(1 << Math.min(MAX_DOUBLINGS, events++ / EVENTS_PER_DOUBLING));
+        }
+    }
+
     /** Returns the membership of a thread that the running thread starts. */
     public Membership newMembership() {
         Membership membership = new Membership();
@@ -61,11 +87,12 @@ public final class LeftoverThreads {
     /** Marks all threads as leftovers, except the running thread, which belongs to the test framework. */
     void endTest() {
         firstSerial = nextSerial.getAsLong();
+        events = 0;
         running = false;
         last.inherit();
     }
 
-    /** Returns true if the thread that ran last was left over from an earlier test. Any thread may call this method. */
+    /** Returns true if the work that ran last is left over. Any thread may call this method. */
     public boolean isRunning() {
         return running;
     }

@@ -3,13 +3,13 @@ package dev.heddle.harness.suite;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.suite.LeftoverThreads.Membership;
+import dev.heddle.harness.suite.LeftoverWork.Membership;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The threads that are exempt from the limits of the running test. */
-class LeftoverThreadsTest {
-    private final LeftoverThreads leftovers = new LeftoverThreads();
+class LeftoverWorkTest {
+    private final LeftoverWork leftovers = new LeftoverWork();
     private final Membership framework = leftovers.newMembership();
     private final Membership worker = leftovers.newMembership();
 
