@@ -6,6 +6,9 @@ import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.world.World;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MonitorInfo;
+import java.lang.management.ThreadInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,12 +16,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A detector for threads that wait for each other, and for pools whose threads all wait for work queued on the same
  * pool.
  */
-final class DeadlockDetector {
+public final class DeadlockDetector {
     /**
      * The simulated time that a pool must stay stuck before it is reported. The delay is needed because something
      * other than the pool's own work may still wake its threads.
@@ -67,6 +71,34 @@ final class DeadlockDetector {
         }
         return cycle(thread).stream().map(one -> one.name() + " waits for " + awaitedBy(one).name() + location(one))
                 .reduce((waits, wait) -> waits + ", and " + wait);
+    }
+
+    /**
+     * Describes the deadlock, if any, of a thread that is blocked on an unsimulated lock. Any thread may call this
+     * method, because the execution is stuck.
+     */
+    @SuppressWarnings("deprecation")
+    public static Optional<String> describeBlocked(Thread real) {
+        SimulatedThread blocked = SimulatedThread.on(real);
+        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {real.getId()}, true, false)[0];
+        if (blocked == null || info == null) {
+            return Optional.empty();
+        }
+        SimulatedJvm jvm = blocked.process.jvm;
+        return jvm.suspended.stream().filter(holder -> holder.carrier.thread.getId() == info.getLockOwnerId()
+                && jvm.deadlocks.waitsFor(holder, blocked, info.getLockedMonitors())).findFirst()
+                .map(holder -> blocked.name() + " waits for a JDK lock held by " + holder.name() + ", and "
+                        + holder.name() + " waits for " + blocked.name() + location(holder));
+    }
+
+    /** Returns true if a chain of waits leads from a thread to the running one, which holds the given monitors. */
+    private boolean waitsFor(SimulatedThread thread, SimulatedThread running, MonitorInfo[] held) {
+        SimulatedThread next = thread;
+        for (int i = 0; i < jvm.suspended.size() && next != null && next.waitsForever(); i++) {
+            int lock = System.identityHashCode(next.lock);
+            next = Stream.of(held).anyMatch(one -> one.getIdentityHashCode() == lock) ? running : awaitedBy(next);
+        }
+        return next == running;
     }
 
     private Clause describeWait(SimulatedThread thread) {

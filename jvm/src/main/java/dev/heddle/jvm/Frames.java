@@ -7,6 +7,10 @@ import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.StaticFields;
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +25,11 @@ final class Frames {
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     /** JDK classes that call the application while holding a lock that the simulation does not track. */
     private static final List<String> LOCKING = List.of("java.io.", "java.lang.ClassLoader", "java.lang.StringBuffer",
-            "java.util.Hashtable", "java.util.Properties", "java.util.Stack", "java.util.Vector", "java.util.logging.");
+            "java.lang.Throwable", "java.util.Hashtable", "java.util.Properties", "java.util.Stack", "java.util.Vector",
+            "java.util.logging.");
+    /** The base classes among them that leave the locking to their subclasses. */
+    private static final Set<Class<?>> UNSYNCHRONIZED =
+            Set.of(InputStream.class, OutputStream.class, FilterInputStream.class, FilterOutputStream.class);
 
     /** The JDK packages that hold no untracked lock during a callback, except for the {@link #LOCKING} classes. */
     private static final Set<String> CALLS_WITHOUT_LOCKS = Set.of("java.lang", "java.lang.invoke", "java.util",
@@ -129,6 +137,12 @@ final class Frames {
 
     /** Returns false if another thread could get stuck on a lock that the calling thread holds. */
     static boolean canBePreempted(SimulatedThread thread) {
+        return canPause(thread) && SimulatedJvm.outside(() -> thread.locked.stream()
+                .noneMatch(lock -> Thread.holdsLock(lock) && inheritsLocking(lock.getClass())));
+    }
+
+    /** Like {@link #canBePreempted}, but ignores subclasses, because a busy loop that cannot pause never ends. */
+    static boolean canPause(SimulatedThread thread) {
         return SimulatedJvm.outside(() -> thread.locked.stream()
                 .noneMatch(lock -> Thread.holdsLock(lock) && isLocking(lock.getClass()))
                 && WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
@@ -139,6 +153,11 @@ final class Frames {
     private static boolean mayBeLocking(Class<?> type) {
         return type.getModule().getLayer() != null && !CALLS_WITHOUT_LOCKS.contains(type.getPackageName())
                 && !type.getName().equals("java.security.AccessController");
+    }
+
+    private static boolean inheritsLocking(Class<?> type) {
+        return type != null && !UNSYNCHRONIZED.contains(type)
+                && (isLocking(type) || inheritsLocking(type.getSuperclass()));
     }
 
     private static boolean isLocking(Class<?> type) {

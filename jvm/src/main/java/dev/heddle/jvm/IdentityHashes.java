@@ -80,19 +80,8 @@ public final class IdentityHashes {
     }
 
     /**
-     * Gives a thread its hash before it starts. In Java 17, {@code start} is a synchronized method, whose lock cannot
-     * be intercepted.
-     */
-    @Intercept.BeforeCall("java.lang.Thread.start")
-    public static void beforeStart(Thread thread) {
-        if (ThreadCalls.runsNode()) {
-            beforeLocking(thread);
-        }
-    }
-
-    /**
-     * Replaces {@code toString} for engine and property code, printing a constant instead of the hash. Some strings are
-     * created only when an execution is recorded, so creating one must not use up a hash.
+     * Returns an object's string form for an observer, with a constant instead of the hash. Some strings are created
+     * only when an execution is recorded, so creating one must not use up a hash.
      */
     @Intercept.Body(value = "java.lang.Object.toString", when = "isObserving")
     public static String textWithoutHash(Object object) {

@@ -50,7 +50,7 @@ public final class ShutdownHooks {
     public void run() {
         begun = true;
         for (Thread hook : hooks) {
-            IdentityHashes.beforeStart(hook);
+            ThreadCalls.beforeStart(hook);
             hook.start();
         }
         allStarted.release(Integer.MAX_VALUE);

@@ -362,7 +362,7 @@ final class Spinning {
                             + " the JVM with -D" + Watchdog.PROPERTY + "=60s",
                     true);
         }
-        return Frames.canBePreempted(thread);
+        return Frames.canPause(thread);
     }
 
     private void pause(long shortestNanos) {

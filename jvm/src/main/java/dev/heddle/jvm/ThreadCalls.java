@@ -15,6 +15,23 @@ public final class ThreadCalls {
 
     private ThreadCalls() {}
 
+    /** Waits for a thread's monitor. In Java 17 these methods are synchronized, so their bodies would be too late. */
+    @Intercept.BeforeCall({"java.lang.Thread.join", "java.lang.Thread.setName"})
+    public static void beforeLocking(Thread target) {
+        SimulatedThread caller = SimulatedThread.current();
+        if (caller != null && target != null) {
+            caller.process.jvm.locks.enter(caller, target);
+        }
+    }
+
+    /** Like {@link #beforeLocking}, but also gives the thread its hash. */
+    @Intercept.BeforeCall("java.lang.Thread.start")
+    public static void beforeStart(Thread target) {
+        if (runsNode()) {
+            Instructions.enterMonitor(target);
+        }
+    }
+
     @Intercept.Call(value = "java.lang.Thread.start0", by = Intercept.Callers.JDK)
     public static void start(Thread thread) {
         Carrier carrier = Carrier.current();

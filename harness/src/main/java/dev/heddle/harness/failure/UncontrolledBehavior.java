@@ -7,6 +7,7 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -61,10 +62,13 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
     }
 
     /** The stack of a hung thread. */
-    public static final class HangingThread extends Throwable {
+    public static sealed class HangingThread extends Throwable {
         private static final long serialVersionUID = 1L;
 
+        private final transient Thread thread;
+
         public HangingThread(Thread thread) {
+            this.thread = thread;
             setStackTrace(thread.getStackTrace());
         }
 
@@ -72,6 +76,20 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
         public String toString() {
             return "the thread that hangs";
         }
+    }
+
+    /** The stack of a hung thread that is part of a deadlock. */
+    public static final class DeadlockedThread extends HangingThread {
+        private static final long serialVersionUID = 1L;
+
+        public DeadlockedThread(Thread thread) {
+            super(thread);
+        }
+    }
+
+    /** Returns the thread that is blocked on a lock which Heddle does not simulate, if that is the behavior. */
+    public Optional<Thread> blockedThread() {
+        return !exceedsLimit && culprit instanceof HangingThread hung ? Optional.of(hung.thread) : Optional.empty();
     }
 
     /** Returns true if a thread is still running the offending code. */

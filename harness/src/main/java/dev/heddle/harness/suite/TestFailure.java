@@ -66,7 +66,8 @@ public record TestFailure(String type, String message, String location, List<Str
 
     /** Describes a test that exceeded a limit, as a livelock does. */
     static TestFailure ofExcess(UncontrolledBehavior excess, Function<StackTraceElement[], String> locations) {
-        return new TestFailure(LIVELOCK, excess.what(), locations.apply(excess.culprit().getStackTrace()),
+        String type = excess.culprit() instanceof UncontrolledBehavior.DeadlockedThread ? "deadlock" : LIVELOCK;
+        return new TestFailure(type, excess.what(), locations.apply(excess.culprit().getStackTrace()),
                 frames(excess.culprit().getStackTrace()), List.of());
     }
 

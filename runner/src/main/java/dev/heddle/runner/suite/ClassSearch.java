@@ -356,7 +356,11 @@ final class ClassSearch {
     private void count(Trial trial, int number, Set<String> counted) {
         boolean trusted = true;
         for (String test : trial.tests()) {
-            if (trial.rejection(test) != null || trusted && trial.excess(test) != null) {
+            if (trial.isInconclusive(test)) {
+                remarks.add(new Remark(Remark.Topic.SOUGHT, "further schedules of " + selection.className() + "#" + test
+                        + " (a thread blocked on a JDK lock that Heddle does not simulate)"));
+            }
+            if (trial.uncontrolled(test) != null && (trusted || !trial.failed(test))) {
                 retired.put(test, trial);
                 trusted = false;
             } else if (!trusted) {

@@ -31,6 +31,7 @@ import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.DeadlockDetector;
 import dev.heddle.runner.UsageException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,6 +59,8 @@ final class TestExecutor implements AutoCloseable {
                     + Watchdog.PROPERTY + "=60s";
 
     private static final double HURRIED = 1.0 / 3;
+    /** The limit for a test together with the work that earlier tests left behind, as a multiple of its own. */
+    private static final int WITH_LEFTOVERS = 10;
 
     private final TestClasses classes;
     private final BooleanSupplier stopped;
@@ -231,7 +234,7 @@ final class TestExecutor implements AutoCloseable {
                 abandon(own, progress -> progress.abandoned(rejected.uncontrolled()));
             }
         } catch (UncontrolledException hung) {
-            abandon(own, progress -> progress.abandoned(hung.behavior()));
+            abandon(own, progress -> progress.abandoned(diagnose(hung.behavior())));
         } catch (HookError refusal) {
             abandon(own, progress -> progress.abandoned(
                     new UncontrolledBehavior(refusal.getMessage(), "run this test without Heddle", refusal)));
@@ -243,14 +246,25 @@ final class TestExecutor implements AutoCloseable {
         }
     }
 
+    /** Turns a hang on an unsimulated lock into a failure if it is a deadlock. */
+    private static UncontrolledBehavior diagnose(UncontrolledBehavior hang) {
+        return hang.blockedThread().flatMap(thread -> DeadlockDetector.describeBlocked(thread)
+                .map(deadlock -> UncontrolledBehavior.overLimit(deadlock, "acquire the locks in a consistent order",
+                        new UncontrolledBehavior.DeadlockedThread(thread))))
+                .orElse(hang);
+    }
+
     /** Returns the per-step and per-test limits. The per-test limit also ends a loop that sleeps or sends. */
     private List<Watchdog.Progress> measures(Opened own, long seed) {
         double patience = hurried ? HURRIED : TestProgram.patience(seed);
         Watchdog.Limit ofStep =
                 Watchdog.Limit.ofStep("the test has been running without blocking", MORE_TIME).times(patience);
         Watchdog.Limit ofTest = Watchdog.Limit.ofManySteps("the test has kept a core busy", MORE_TIME).times(patience);
+        Watchdog.Limit withLeftovers = Watchdog.Limit.ofManySteps("work from earlier tests has kept a core busy",
+                "stop each test's threads and actors when it ends").times(patience * WITH_LEFTOVERS);
         return List.of(new Watchdog.Progress(own.coordinator::heartbeat, step -> ofStep, false),
-                new Watchdog.Progress(() -> position(own.program.progress()), test -> ofTest, true));
+                new Watchdog.Progress(() -> position(own.program.progress()), test -> ofTest, true),
+                new Watchdog.Progress(() -> own.program.progress().count() + 1, test -> withLeftovers, true));
     }
 
     private static long position(TestProgress progress) {

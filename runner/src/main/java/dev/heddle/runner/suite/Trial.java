@@ -45,7 +45,13 @@ record Trial(
 
     /** Returns the reason why a test is unsupported, or null. */
     UncontrolledBehavior rejection(String test) {
-        return failed(test) ? null : uncontrolled(test);
+        return failed(test) || isInconclusive(test) ? null : uncontrolled(test);
+    }
+
+    /** Returns true if deviations led a test to a lock that Heddle does not simulate. The test is not to blame. */
+    boolean isInconclusive(String test) {
+        return uncontrolled(test) != null && uncontrolled(test).blockedThread().isPresent()
+                && !interleaving.deviations().isEmpty();
     }
 
     /** Returns the limit that a failed test exceeded, or null. */

@@ -127,6 +127,23 @@ class SuiteRunTest {
     }
 
     @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
+    void aPreemptionDoesNotMakeATestUnsupported() {
+        Map<String, TestVerdict> verdicts = test("LocksInVector", 30, RunControl.NONE);
+        assertOutcome(Kind.PASSED, verdicts.get("sound"));
+        assertTrue(notCovered.toString().contains("further schedules of " + PACKAGE + "LocksInVector#sound"),
+                notCovered::toString);
+        assertOutcome(Kind.FLAKY, verdicts.get("deadlocks"));
+        assertSays("deadlock: main waits for a JDK lock held by reader, and reader waits for main",
+                verdicts.get("deadlocks"));
+    }
+
+    @Test
+    void leftoverTasksDoNotFailTheNextTest() {
+        assertOutcome(Kind.PASSED, test("LeavesBusyTasks", 1, RunControl.NONE).get("sleeps"));
+    }
+
+    @Test
     void leftoverThreadsDoNotFailTheNextTest() {
         Map<String, TestVerdict> verdicts = test("LeavesBusyThreads", 2, RunControl.NONE);
         assertOutcome(Kind.PASSED, verdicts.get("leavesThreads"));
