@@ -80,8 +80,8 @@ public final class IdentityHashes {
     }
 
     /**
-     * Returns an object's string form for an observer, with a constant instead of the hash. Some strings are created
-     * only when an execution is recorded, so creating one must not use up a hash.
+     * Replaces {@code toString} for engine and property code, printing a constant instead of the hash. Some strings are
+     * created only when an execution is recorded, so creating one must not use up a hash.
      */
     @Intercept.Body(value = "java.lang.Object.toString", when = "isObserving")
     public static String textWithoutHash(Object object) {

@@ -227,6 +227,14 @@ public final class Instructions {
         }
     }
 
+    /** Called before each attempt of a timed verification. Its loop only waits, so a high cost cannot delay it. */
+    public static void pollMock() {
+        Spinning spinning = Spinning.current();
+        if (spinning != null) {
+            spinning.spend(Spinning.GIVE_WAY_NANOS);
+        }
+    }
+
     /** Called at the start of a {@code catch} block. */
     public static void recover(Object thrown) {
         Spinning.countException((Throwable) thrown);

@@ -32,12 +32,12 @@ final class Spinning {
      */
     private static final int EXCEPTION_NANOS = 2_000;
     private static final int MOCK_NANOS = 10_000;
-    /** The cost of any loop iteration in a thread that an earlier test left behind. */
+    /** The simulated cost of a loop iteration in a thread leaked by an earlier test. */
     private static final int LEFTOVER_NANOS = 5;
 
     /** The accumulated cost at which a thread first pauses, and the pause length for a thread that yields. */
     private static final long FIRST_PAUSE_NANOS = 500_000;
-    private static final long GIVE_WAY_NANOS = 100_000;
+    static final long GIVE_WAY_NANOS = 100_000;
 
     /** The shortest pause for threads that hand work to each other. */
     private static final long HANDOFF_NANOS = 1_000;

@@ -84,6 +84,8 @@ public enum SpecialCase {
     MOCK_HANDLER("org.mockito.internal.handler.MockHandlerImpl;"),
     /** The mocking library's classes on the call stack between a mock and its {@link #MOCK_HANDLER}. */
     MOCK_LIBRARY("org.mockito."),
+    /** The class whose method {@code isCounting} a verification calls in a busy loop, until its time is up. */
+    MOCK_TIMER("org.mockito.internal.util.Timer;"),
     /** Classes whose instances the actors on one node may share through a message. */
     THREAD_SAFE("java.util.concurrent.", "java.util.Collections$Synchronized", "scala.collection.concurrent."),
     /** The supertypes of the objects that hold the state of an actor. */

@@ -163,6 +163,8 @@ public final class ClassRewriter implements Opcodes {
         } else if (method.name.equals("handle") && SpecialCase.MOCK_HANDLER.appliesTo(type.name)) {
             method.instructions.insert(
                     Code.of(new VarInsnNode(ALOAD, 0), Code.call(handlers.get(Handlers.Fixed.CALL_MOCK))));
+        } else if (method.name.equals("isCounting") && SpecialCase.MOCK_TIMER.appliesTo(type.name)) {
+            method.instructions.insert(call(Handlers.Fixed.POLL_MOCK));
         }
         if (marksLoops) {
             polls.mark(method);

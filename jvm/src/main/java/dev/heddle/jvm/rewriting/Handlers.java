@@ -55,6 +55,7 @@ public final class Handlers {
         SYNCHRONIZE("synchronize"),
         SYNCHRONIZE_INSIDE("synchronizeInside"),
         USE_IN_LIBRARY("useInLibrary"),
+        POLL_MOCK("pollMock"),
         CALL_MOCK("callMock"),
         USE("use"),
         CREATED("created");

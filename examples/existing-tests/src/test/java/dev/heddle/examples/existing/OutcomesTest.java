@@ -98,6 +98,11 @@ class OutcomesTest {
     }
 
     @Test
+    void aLongVerificationStaysWithinTheLimits() {
+        assertOutcome(Kind.PASSED, judge("kits.LongVerification", 1).get("isNeverCalled"));
+    }
+
+    @Test
     void aCallToAMockCanBePreempted() {
         Map<String, TestVerdict> verdicts = judge("kits.SharedMock", 30);
         assertOutcome(Kind.FLAKY, verdicts.get("inline"));
