@@ -244,11 +244,11 @@ public final class Instructions {
         }
     }
 
-    /** Called with the item that the code has removed from a queue or a list, or with null if there was none. */
-    public static void took(Object item) {
-        Spinning spinning = item == null ? null : Spinning.current();
+    /** Called before each attempt of a timed verification. Its loop only waits, so a high cost cannot delay it. */
+    public static void pollMock() {
+        Spinning spinning = Spinning.current();
         if (spinning != null) {
-            spinning.draining = true;
+            spinning.spend(Spinning.GIVE_WAY_NANOS);
         }
     }
 

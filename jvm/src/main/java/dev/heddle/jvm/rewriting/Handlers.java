@@ -46,7 +46,6 @@ public final class Handlers {
         CHANGE("change"),
         ATTEMPTED("attempted"),
         INDIRECT_CALL("indirectCall"),
-        TOOK("took"),
         RECOVER("recover"),
         TICK("tick"),
         OPERATION("operation"),
@@ -56,6 +55,7 @@ public final class Handlers {
         SYNCHRONIZE("synchronize"),
         SYNCHRONIZE_INSIDE("synchronizeInside"),
         USE_IN_LIBRARY("useInLibrary"),
+        POLL_MOCK("pollMock"),
         CALL_MOCK("callMock"),
         USE("use"),
         CREATED("created");
