@@ -5,8 +5,6 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,17 +20,20 @@ import java.util.stream.Stream;
 public record Preempt(String owner, String location, int occurrence, int steps) implements Event.External, Action {
     public static final Verb VERB = new Verb("preempt n1/cache at Cache.java:41", Preempt::read);
 
-    private static final Pattern WITH_STEPS = Pattern.compile("(.*) for (\\S+) steps?");
-
     public Preempt(String owner, String location, int occurrence) {
         this(owner, location, occurrence, 0);
     }
 
     private static Preempt read(Form form, String rest) {
-        Matcher limited = WITH_STEPS.matcher(rest);
-        return limited.matches()
-                ? readPoint(form, limited.group(1)).withSteps(form.number(limited.group(2)))
-                : readPoint(form, rest);
+        int limit = rest.lastIndexOf(" for ");
+        if (limit < 0) {
+            return readPoint(form, rest);
+        }
+        String[] words = rest.substring(limit + " for ".length()).split(" ");
+        if (words.length != 2 || !List.of("step", "steps").contains(words[1])) {
+            throw form.mismatch();
+        }
+        return readPoint(form, rest.substring(0, limit)).withSteps(form.number(words[0]));
     }
 
     static Preempt readPoint(Form form, String rest) {

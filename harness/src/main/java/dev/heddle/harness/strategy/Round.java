@@ -12,6 +12,7 @@ import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.scheduler.Granularity;
 import dev.heddle.harness.scheduler.Survey;
+import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.World;
 import java.time.Duration;
@@ -55,7 +56,9 @@ public final class Round implements Strategy {
     private final double length;
     private long maxDeliveries;
 
-    private boolean begun;
+
+    /** Null before the first choice. */
+    private RoundInterleaving interleaving;
 
     /** Null until the system is ready. */
     private Agenda agenda;
@@ -86,9 +89,9 @@ public final class Round implements Strategy {
 
     @Override
     public Action choose(World world) {
-        if (!begun) {
-            begun = true;
-            world.preemptions().search(new RoundInterleaving(world, profile, rng.fork()));
+        if (interleaving == null) {
+            interleaving = new RoundInterleaving(world, profile, rng.fork());
+            world.preemptions().search(interleaving);
             if (profile.goesBeyondSurvey() && profile.turn().plannedGranularity() == Granularity.LIBRARIES) {
                 world.preemptions().depth(Depth.LIBRARIES);
             }
@@ -128,6 +131,10 @@ public final class Round implements Strategy {
         }
         long limitNanos = limits.timed() ? now + limits.nanos() : Long.MAX_VALUE;
         sources.add(new AtGaps(moves, bounds.reaction(), profile, rng.fork()));
+        if (settings.allows(CommandMove.NAME)) {
+            // As a source, it begins only after the quiet period.
+            sources.add((any, planned) -> interleaving.overlapWith(moves.commands(), planned));
+        }
         if (cascades) {
             Cascade cascade = new Cascade(world, settings, bounds.reaction(), rng.fork());
             recoverAt(Math.min(limitNanos, cascade.plan(profile.cascade(), limits, agenda)));

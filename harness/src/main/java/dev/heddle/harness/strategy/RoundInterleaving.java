@@ -7,6 +7,7 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.scheduler.ChoicePoint;
 import dev.heddle.harness.scheduler.Scheduler;
 import dev.heddle.harness.scheduler.Survey;
+import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
 import java.util.ArrayDeque;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
  *
  * <p>A scenario has no single default schedule to survey in advance, but it repeats its work. So the round is surveyed
  * as it runs, and a new scheduler takes over whenever the number of near misses has doubled.
+ *
+ * <p>Independently timed commands rarely overlap. So at some accesses that may race, the code waits for a new command.
  */
 public final class RoundInterleaving implements Preemptions.Preemptor {
     private record Wait(long sinceNanos, Pending resumption) {}
@@ -49,12 +52,25 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     private ChoicePoint preempted;
     private ChoicePoint successor;
 
+    /** The source of commands for preempted code to wait for, and the agenda to add them to; or null. */
+    private CommandMove commands;
+    private Agenda agenda;
+
+    /** The latest resumption that waits for a command, and so must not run early; or null. */
+    private Pending awaitingCommand;
+
     public RoundInterleaving(World world, Profile profile, Rng rng) {
         this.world = world;
         this.rng = rng;
         rate = profile.preemptionRate();
         preemptionsLeft = rate == 0 ? 0 : Math.min(profile.size(), Profile.MAX_PREEMPTIONS);
         maxPerLocation = rate * preemptionsLeft;
+    }
+
+    /** Lets preemptions add commands from now on. */
+    void overlapWith(CommandMove source, Agenda target) {
+        commands = source;
+        agenda = target;
     }
 
     @Override
@@ -78,11 +94,11 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         // Some other operations are admitted as well, because a race may be possible only on the first access.
         boolean admitted = preemptionsAt.getOrDefault(location, 0) < (mayRace ? maxPerLocation : Profile.MAX_DEPTH)
                 && (mayRace || rng.chance(shared ? rate : Profile.ROUTINE / occurrence));
-        if (!admitted || !isActive() || !world.model().hasWorkSoon() || !mayDelay()) {
+        if (!admitted || !isActive() || !mayDelay()) {
             return false;
         }
         ChoicePoint own = Surveys.choicePoint(operation, world);
-        ChoicePoint chosen = scheduler.choose(Stream.concat(Stream.of(own), enabledPoints()).toList());
+        ChoicePoint chosen = choose(own, mayRace);
         if (chosen == own || !world.preemptions().insertBeforeStep(
                 new Preempt(operation.owner().name(), operation.site().location(), occurrence), canStop)) {
             return false;
@@ -91,7 +107,21 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         preemptionsAt.merge(location, 1, Integer::sum);
         preempted = own;
         successor = chosen;
+        if (chosen == null) {
+            agenda.add(world.nowNanos(), () -> commands.next(world, rng));
+        }
         return true;
+    }
+
+    /** Returns the point that runs next, or null to wait for a new command. */
+    private ChoicePoint choose(ChoicePoint own, boolean mayRace) {
+        boolean awaits = awaitingCommand != null && awaitingCommand.isQueued();
+        if (mayRace && !awaits && commands != null && commands.count(world) > 0 && rng.chance(rate)) {
+            return null;
+        }
+        return awaits || !world.model().hasWorkSoon()
+                ? own
+                : scheduler.choose(Stream.concat(Stream.of(own), enabledPoints()).toList());
     }
 
     private boolean mayDelay() {
@@ -107,7 +137,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         Stream<Pending> steps = world.simulated()
                 ? world.time().dueBy(world.nowNanos() + SimulatedTime.STALL_NANOS).stream()
                 : IntStream.range(0, world.model().choices()).mapToObj(world.model()::choice);
-        return steps.map(Pending::choicePoint);
+        return steps.filter(step -> step != awaitingCommand).map(Pending::choicePoint);
     }
 
     @Override
@@ -116,6 +146,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
             Pending newest = waiting.get(waiting.size() - 1);
             newest.resumes(preempted);
             waits.add(new Wait(world.nowNanos(), newest));
+            awaitingCommand = successor == null ? newest : awaitingCommand;
             preempted = null;
         } else {
             List<ChoicePoint> enabled = enabledPoints().toList();

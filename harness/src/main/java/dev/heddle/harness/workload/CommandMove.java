@@ -45,10 +45,15 @@ public final class CommandMove extends Move {
     /** Returns an extra command that does not count towards the limit, or an empty list if none is possible. */
     public List<Action> extra(World world, Rng rng) {
         int allowed = left;
-        int count = allow(1).count(world);
-        Action command = count == 0 ? null : at(world, rng.nextInt(count), rng);
+        List<Action> command = allow(1).next(world, rng);
         left = allowed;
-        return Stream.ofNullable(command).toList();
+        return command;
+    }
+
+    /** Returns a command for a random node, or an empty list if none is possible. */
+    public List<Action> next(World world, Rng rng) {
+        int count = count(world);
+        return Stream.ofNullable(count == 0 ? null : at(world, rng.nextInt(count), rng)).toList();
     }
 
     @Override
