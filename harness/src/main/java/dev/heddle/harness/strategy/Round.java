@@ -56,7 +56,6 @@ public final class Round implements Strategy {
     private final double length;
     private long maxDeliveries;
 
-
     /** Null before the first choice. */
     private RoundInterleaving interleaving;
 

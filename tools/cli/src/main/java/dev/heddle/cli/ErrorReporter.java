@@ -59,7 +59,7 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
     void exited(Throwable caller) {
         rejected(new UncontrolledBehavior(
                 "the application called System.exit",
-                        "remove the call, because it would also terminate Heddle", caller));
+                "remove the call, because it would also terminate Heddle", caller));
     }
 
     /** Reports an unexpected error, which is a bug in Heddle unless the scenario's own code threw it. */
