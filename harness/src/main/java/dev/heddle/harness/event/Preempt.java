@@ -25,15 +25,14 @@ public record Preempt(String owner, String location, int occurrence, int steps) 
     }
 
     private static Preempt read(Form form, String rest) {
-        int limit = rest.lastIndexOf(" for ");
-        if (limit < 0) {
-            return readPoint(form, rest);
-        }
-        String[] words = rest.substring(limit + " for ".length()).split(" ");
-        if (words.length != 2 || !List.of("step", "steps").contains(words[1])) {
-            throw form.mismatch();
-        }
-        return readPoint(form, rest.substring(0, limit)).withSteps(form.number(words[0]));
+        List<String> words = List.of(rest.split(" "));
+        int limit = words.size() - 3;
+        boolean limited = limit > 0 && words.get(limit).equals("for")
+                && List.of("step", "steps").contains(words.get(limit + 2));
+        return limited
+                ? readPoint(form, String.join(" ", words.subList(0, limit)))
+                        .withSteps(form.number(words.get(limit + 1)))
+                : readPoint(form, rest);
     }
 
     static Preempt readPoint(Form form, String rest) {
