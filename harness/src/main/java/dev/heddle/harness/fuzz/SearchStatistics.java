@@ -57,7 +57,7 @@ public record SearchStatistics(
         }
         if (commands > 0) {
             remarks.put(new Remark(leaks.isPresent() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
-                    "leaks, because no execution became idle (add Property.noLeaks, or recoversWithin)"), 1L);
+                    "leaks, because no sampled execution became idle (add Property.noLeaks, or recoversWithin)"), 1L);
         }
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
                 faults.isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),

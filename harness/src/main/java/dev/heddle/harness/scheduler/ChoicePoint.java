@@ -4,7 +4,7 @@ package dev.heddle.harness.scheduler;
 public final class ChoicePoint {
     private final String thread;
     private final Site site;
-    private final Object target;
+    private Object target;
 
     /** The priority that a scheduler has assigned, or 0. */
     double priority;
@@ -25,6 +25,11 @@ public final class ChoicePoint {
 
     public Site site() {
         return site;
+    }
+
+    /** Lets the target be garbage collected, as in a replay. The point must not be scheduled again. */
+    public void forgetTarget() {
+        target = null;
     }
 
     /** Returns true if two accesses to a variable have the same thread and object, and both read or both write. */

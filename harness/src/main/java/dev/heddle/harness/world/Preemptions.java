@@ -40,7 +40,7 @@ public final class Preemptions {
     /** The event for the preemption that is about to begin, if that may end early; otherwise null. */
     private Preempt beginning;
 
-    /** The node that takes the current step, or null between steps and during a command or fault. */
+    /** The node that takes the current step, or null unless that step is a delivery. */
     private Node stepping;
 
     private Depth depth = Depth.APPLICATION;
@@ -184,14 +184,21 @@ public final class Preemptions {
             reached.clear();
         }
         beforeNanos = action instanceof Pending && !world.recoveryPhase().begun() ? world.nowNanos() : -1;
-        stepping = action instanceof Pending step ? step.receiver().node() : null;
+    }
+
+    /** Counts a delivery, even one with a fault: if the fault misses, a replay has a plain delivery there. */
+    void delivers(Pending step) {
+        stepping = step.receiver().node();
     }
 
     /** Begins the preemption that {@link #reach} has asked for. */
     public void suspend(Endpoint owner, String location, Runnable resume) {
         dependOn(location);
         Pending resumption = new Resumption(owner, location);
-        world.port().ready(resumption, resume);
+        world.port().ready(resumption, () -> {
+            resumption.choicePoint().forgetTarget();
+            resume.run();
+        });
         if (beginning != null && world.simulated()) {
             suspended.add(new Suspended(beginning, resumption));
         }

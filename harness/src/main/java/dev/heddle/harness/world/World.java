@@ -160,6 +160,7 @@ public final class World {
     /** Performs an action as part of the current step. */
     public void perform(Action action) {
         if (action instanceof Pending pending) {
+            preemptions.delivers(pending);
             deliveries.deliver(pending);
         } else if (action instanceof Arrival arrival) {
             deliveries.arrive(arrival.pending());

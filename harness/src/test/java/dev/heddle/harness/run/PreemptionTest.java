@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.event.Action;
 import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.replay.Match;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -19,8 +21,12 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.strategy.ScheduleReplay;
+import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.toy.RacyTarget;
 import dev.heddle.harness.toy.Script;
+import dev.heddle.harness.toy.ToyTask;
+import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +141,32 @@ class PreemptionTest {
         Outcome outcome = replay(events, TARGET.invariants());
         assertEquals("n1 has no such task pending",
                 assertInstanceOf(Outcome.Diverged.class, outcome).divergence().blockedReason());
+    }
+
+    /** The counter never enters application code, so the exception misses, and its step is saved as a plain delivery. */
+    @Test
+    void aStepWhoseFaultMissesCountsTowardsTheStepLimit() {
+        RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED);
+        String events = """
+                at 0s preempt n1 at Counter.java:7 for 1 step
+                at 0s command c1 -> n1 add
+                at 1s end""";
+        List<Long> endNanos = new ArrayList<>();
+        try (Coordinator coordinator = new Coordinator(TARGET, TARGET.invariants(), options)) {
+            for (boolean withFault : List.of(false, true)) {
+                Strategy replay = ScheduleReplay.strict(Script.events(events));
+                coordinator.run(1, world -> {
+                    Action next = replay.choose(world);
+                    return withFault && next instanceof ToyTask ? missedFault(next, world) : next;
+                }, StepListener.NONE);
+                endNanos.add(coordinator.world().nowNanos());
+            }
+        }
+        assertEquals(endNanos.get(0), endNanos.get(1));
+    }
+
+    private static Action missedFault(Action step, World world) {
+        return Match.EXACT.find(Faults.VOCABULARY.parse("throw n1 during " + step.toEvent().line()), world);
     }
 
     /** The trace of a replay has one more step for each preemption, in which it is planned. */
