@@ -105,7 +105,7 @@ final class TestReplays implements Experiment, Replays {
         if (trial.failed(test)) {
             return new Outcome.Violated(trial.failures().get(test).violation());
         }
-        return trial.passed(test) ? new Outcome.Passed() : new Outcome.Unsupported(trial.rejection(test));
+        return trial.passed(test) ? new Outcome.Passed() : new Outcome.Unsupported(trial.uncontrolled(test));
     }
 
     /** Leaves the executor open, because it belongs to the worker. */

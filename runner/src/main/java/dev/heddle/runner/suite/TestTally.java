@@ -93,6 +93,9 @@ final class TestTally {
     void addKept(String test, Trial trial) {
         if (trial.failed(test)) {
             addFailure(trial, true, true);
+        } else if (trial.isInconclusive(test)) {
+            // A search can go without one schedule, but this schedule was requested and has not been checked.
+            rejection = trial.uncontrolled(test);
         } else {
             addOther(test, trial);
         }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.external.End;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
@@ -96,6 +97,21 @@ class TestTallyTest {
         add(trial(Status.FAILED));
 
         assertSame(saved, tally.failing);
+    }
+
+    @Test
+    void anInconclusiveTrialRejectsATestOnlyIfItsScheduleWasSaved() {
+        UncontrolledBehavior hang =
+                new UncontrolledBehavior("blocks", "", new UncontrolledBehavior.HangingThread(new Thread()));
+        Interleaving deviating = Interleaving.fixed(null, null).with(List.of(new End()));
+        Trial inconclusive = new Trial(
+                deviating, trial(Status.PASSED, hang, TEST).progress(), Map.of(), 0, 0, ClassSurvey.NONE, null);
+
+        add(inconclusive);
+        assertNull(tally.rejection);
+
+        tally.addKept(TEST, inconclusive);
+        assertSame(hang, tally.rejection);
     }
 
     @Test
