@@ -57,7 +57,7 @@ final class ClassRun {
         return search.remarks;
     }
 
-    ClassSearch.ClassProgress classProgress() {
+    ClassProgress classProgress() {
         return broken == null ? search.classProgress() : search.classProgress().ended();
     }
 

@@ -56,7 +56,7 @@ final class ClassScheduler {
             this.queue = queue;
         }
 
-        ClassSearch.ClassProgress classProgress() {
+        ClassProgress classProgress() {
             return run.classProgress();
         }
     }
@@ -156,7 +156,7 @@ final class ClassScheduler {
     }
 
     private static double timePerOpenTest(Entry entry) {
-        ClassSearch.ClassProgress classProgress = entry.classProgress();
+        ClassProgress classProgress = entry.classProgress();
         double repetition = (classProgress.interleavings() + 1.0) / (classProgress.distinctSchedules() + 1.0);
         double expectedNanos =
                 entry.spentNanos * (1 + (double) entry.workers / Math.max(1, classProgress.interleavings()))

@@ -51,7 +51,7 @@ final class ClassSearch {
 
     /** The names by which the framework can select tests, in order. */
     private final Set<String> known = new LinkedHashSet<>();
-    /** The tests that no longer run because they are unsupported or exceeded a limit, each with its trial. */
+    /** The tests that no longer run because they, or tests that they need, could not finish; with that trial. */
     private final Map<String, Trial> retired = new LinkedHashMap<>();
     /**
      * The tests that run only under the default schedule, because nothing runs concurrently with them and time is
@@ -67,6 +67,8 @@ final class ClassSearch {
     private final Map<Integer, Trial> uncounted = new HashMap<>();
     private final Set<Long> fingerprints = new HashSet<>();
     private TestSelection selection;
+    /** The trial of the default schedule, or null. */
+    private Trial first;
     private int interleavings;
     private int repetitions;
     private long spentNanos;
@@ -78,23 +80,6 @@ final class ClassSearch {
     private volatile TestSelection upcoming;
     private volatile ClassSurvey survey = ClassSurvey.NONE;
     private volatile String focus = "";
-
-    /**
-     * The statistics that determine whether a class runs more schedules.
-     *
-     * @param openTests the tests whose outcome may change with more schedules
-     * @param settledFailures the tests that are known to be flaky, or have failed in many schedules, plus warnings
-     * @param over true if the class needs no more schedules
-     */
-    record ClassProgress(
-            int interleavings, int distinctSchedules, int tests, long openTests, long failingTests,
-            long settledFailures,
-            boolean over) {
-        ClassProgress ended() {
-            return new ClassProgress(interleavings, distinctSchedules, tests, openTests, failingTests, settledFailures,
-                    true);
-        }
-    }
 
     ClassSearch(TestSelection selection, SuiteOptions options, BooleanSupplier stopped) {
         this.stopped = stopped;
@@ -139,14 +124,14 @@ final class ClassSearch {
 
     private void begin() {
         options.kept().forEach(this::replayIfSelected);
-        Trial first = options.plan().executions() == 0 ? null : execute(0, null);
+        first = options.plan().executions() == 0 ? null : execute(0, null);
         survey = first == null ? survey : first.survey();
         if (first != null && hungAfterTests(first)) {
             // It would take seconds to notice the hang again in each schedule.
             focus = TESTS_ONLY;
         }
         if (first != null && options.plan().isTimed() && first.progress().isComplete()) {
-            findSequentialTests(first);
+            findSequentialTests();
         }
     }
 
@@ -157,18 +142,37 @@ final class ClassSearch {
     }
 
     /** Excludes tests that have no concurrency, unless the other tests or a fixture need them in order to pass. */
-    private void findSequentialTests(Trial first) {
+    private void findSequentialTests() {
         Set<String> concurrent = first.progress().concurrentTests();
         known.stream().filter(test -> !covers(concurrent, test)).forEach(sequential::add);
         if (sequential.size() == known.size()) {
             // If only a fixture is concurrent, it needs at least one test to run with.
             sequential.removeIf(test -> first.progress().isConcurrent());
-        } else if (!sequential.isEmpty() && !isOver()) {
-            Trial rest = executor.replay(fixed(selected(leftOut())), "");
-            if (Stream.concat(concurrent.stream(), Stream.of(TestProgress.FIXTURE))
-                    .anyMatch(test -> first.passed(test) && !rest.passed(test))) {
-                sequential.clear();
-            }
+        } else if (!sequential.isEmpty() && !dependents().isEmpty()) {
+            sequential.clear();
+        }
+    }
+
+    /** Returns the remaining tests, and the fixture, if they pass by default only with the excluded tests. */
+    private List<String> dependents() {
+        if (isOver()) {
+            return List.of();
+        }
+        TestSelection remaining = selected(leftOut());
+        Trial rest = executor.replay(fixed(remaining), "");
+        return Stream.concat(first.tests().stream().filter(remaining::includes), Stream.of(TestProgress.FIXTURE))
+                .filter(test -> first.passed(test) && !rest.passed(test) && !retired.containsKey(test)).toList();
+    }
+
+    /** Ends the search for some tests after an inconclusive trial, and for all tests that would fail without them. */
+    private void retire(List<String> tests, Trial trial, String reason) {
+        for (String test : tests) {
+            retired.put(test, trial);
+            remarks.add(new Remark(Remark.Topic.SOUGHT, "further schedules of " + selection.className()
+                    + (test.equals(TestProgress.FIXTURE) ? "" : "#" + test) + " (" + reason + ")"));
+        }
+        if (!tests.isEmpty()) {
+            retire(dependents(), trial, "it depends on a test whose search ended early");
         }
     }
 
@@ -302,6 +306,8 @@ final class ClassSearch {
                 remarks.add(new Remark(Remark.Topic.SOUGHT, "threads that die or stay blocked in "
                         + selection.className() + " (a thread kept computing after the tests)"));
             }
+            retire(trial.tests().stream().filter(trial::isInconclusive).toList(), trial,
+                    "a thread blocked on a JDK lock that Heddle does not simulate");
             List<String> obstacles = obstacles(trial);
             again = leftOut.addAll(obstacles) && !obstacles.contains(TestProgress.FIXTURE)
                     && without(leftOut).stream().anyMatch(test -> !covers(counted, test));
@@ -316,9 +322,8 @@ final class ClassSearch {
     /** Returns the tests to exclude after a trial or, if there are none, the test that ended the trial early. */
     private List<String> obstacles(Trial trial) {
         List<String> tests = trial.tests();
-        List<String> uncontrolled = tests.stream().filter(test -> trial.uncontrolled(test) != null).toList();
-        if (!uncontrolled.isEmpty()) {
-            return uncontrolled.stream().filter(retired::containsKey).toList();
+        if (tests.stream().anyMatch(test -> trial.uncontrolled(test) != null)) {
+            return List.copyOf(retired.keySet());
         }
         return trial.progress().isComplete() || tests.isEmpty() ? List.of() : List.of(tests.get(tests.size() - 1));
     }
@@ -356,10 +361,6 @@ final class ClassSearch {
     private void count(Trial trial, int number, Set<String> counted) {
         boolean trusted = true;
         for (String test : trial.tests()) {
-            if (trial.isInconclusive(test)) {
-                remarks.add(new Remark(Remark.Topic.SOUGHT, "further schedules of " + selection.className() + "#" + test
-                        + " (a thread blocked on a JDK lock that Heddle does not simulate)"));
-            }
             if (trial.uncontrolled(test) != null && (trusted || !trial.failed(test))) {
                 retired.put(test, trial);
                 trusted = false;

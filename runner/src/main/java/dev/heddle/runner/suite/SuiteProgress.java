@@ -17,15 +17,15 @@ record SuiteProgress(double done, long tests, long interleavings, long failing, 
     private static final int BAR_WIDTH = 20;
 
     static SuiteProgress of(List<ClassRun> runs, InterleavingPlan plan, long spentNanos) {
-        List<ClassSearch.ClassProgress> classes = runs.stream().map(ClassRun::classProgress).toList();
+        List<ClassProgress> classes = runs.stream().map(ClassRun::classProgress).toList();
         double done = plan.isTimed() ? Math.min(1, (double) spentNanos / plan.nanos()) : classes.stream()
                 .mapToDouble(one -> one.over() ? 1 : (double) one.interleavings() / Math.max(1, plan.executions()))
                 .average().orElse(1);
         // The first executions are slowed by class loading, so an early estimate would be far too high.
         long estimateNanos = done < 0.1 ? -1 : (long) (spentNanos * (1 - done) / done);
-        return new SuiteProgress(done, classes.stream().mapToLong(ClassSearch.ClassProgress::tests).sum(),
-                classes.stream().mapToLong(ClassSearch.ClassProgress::interleavings).sum(),
-                classes.stream().mapToLong(ClassSearch.ClassProgress::failingTests).sum(),
+        return new SuiteProgress(done, classes.stream().mapToLong(ClassProgress::tests).sum(),
+                classes.stream().mapToLong(ClassProgress::interleavings).sum(),
+                classes.stream().mapToLong(ClassProgress::failingTests).sum(),
                 plan.isTimed() ? plan.nanos() - spentNanos : estimateNanos);
     }
 

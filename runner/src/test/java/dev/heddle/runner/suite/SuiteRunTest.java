@@ -139,6 +139,15 @@ class SuiteRunTest {
     }
 
     @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
+    void aTestIsNotSearchedWithoutAnEarlierTestThatItNeeds() {
+        Map<String, TestVerdict> verdicts = test("SharesState", 30, RunControl.NONE);
+        verdicts.values().forEach(verdict -> assertOutcome(Kind.PASSED, verdict));
+        assertTrue(notCovered.toString().contains("SharesState#reads"), notCovered::toString);
+        assertEquals(30, verdicts.get("standsAlone").executions().count());
+    }
+
+    @Test
     void leftoverTasksDoNotFailTheNextTest() {
         assertOutcome(Kind.PASSED, test("LeavesBusyTasks", 1, RunControl.NONE).get("sleeps"));
     }
