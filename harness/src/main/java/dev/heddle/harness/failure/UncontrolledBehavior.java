@@ -92,6 +92,11 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
         return !exceedsLimit && culprit instanceof HangingThread hung ? Optional.of(hung.thread) : Optional.empty();
     }
 
+    /** Returns true if the code hangs in a proven deadlock, which a higher limit would not resolve. */
+    public boolean isDeadlock() {
+        return culprit instanceof DeadlockedThread;
+    }
+
     /** Returns true if a thread is still running the offending code. */
     public boolean hangs() {
         return culprit instanceof HangingThread;

@@ -66,7 +66,7 @@ public record TestFailure(String type, String message, String location, List<Str
 
     /** Describes a test that exceeded a limit, as a livelock does. */
     static TestFailure ofExcess(UncontrolledBehavior excess, Function<StackTraceElement[], String> locations) {
-        String type = excess.culprit() instanceof UncontrolledBehavior.DeadlockedThread ? "deadlock" : LIVELOCK;
+        String type = excess.isDeadlock() ? "deadlock" : LIVELOCK;
         return new TestFailure(type, excess.what(), locations.apply(excess.culprit().getStackTrace()),
                 frames(excess.culprit().getStackTrace()), List.of());
     }

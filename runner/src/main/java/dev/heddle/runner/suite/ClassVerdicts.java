@@ -193,7 +193,7 @@ final class ClassVerdicts {
     private TestVerdict failure(String test, TestTally tally, TestCounterexample example) {
         Trial failing = example.shortest().orElse(tally.failing);
         TestFailure failure = failing.failures().get(test);
-        if (tally.failing.excess(test) != null) {
+        if (tally.failing.excess(test) != null && !tally.failing.excess(test).isDeadlock()) {
             overLimit.put(test, failure.neutralLine());
         }
         boolean passes = tally.failures < tally.executions || example.passesSomehow();

@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.InterleavingPlan;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,24 @@ class ClassVerdictsTest {
             System.setProperty("unsupported", "true");
             run.runSchedule(executor, EXECUTIONS);
             assertEquals(Kind.UNSUPPORTED, run.judge(executor).get(0).outcome());
+        }
+    }
+
+    @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
+    void aDeadlockOnAJdkLockIsNotAnExceededLimit(@TempDir Path directory) {
+        InterleavingPlan plan = new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED);
+        SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), plan, List.of(), AcceptedFailures.NONE,
+                directory, Path::toString);
+        TestSelection tests = TestSelection.parse("dev.heddle.awkward.DeadlocksInVector");
+        ClassSearch search = new ClassSearch(tests, options, () -> false);
+        try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
+            search.run(executor, 0);
+            ClassVerdicts.Result result =
+                    new ClassVerdicts(tests, new FailureFiles(options, note -> {}), () -> false).of(search, executor);
+
+            assertEquals(Kind.FAILED, result.verdicts().get(0).outcome());
+            assertEquals(Map.of(), result.overLimit());
         }
     }
 }
