@@ -11,6 +11,7 @@ import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.lang.invoke.VarHandle;
+import java.time.Month;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
@@ -80,6 +81,36 @@ class BusyLoopTest {
             }
         }).withSteps().transcripts(1).get(0);
         assertTrue(steps.lines().count() < 100, steps);
+    }
+
+    @Test
+    void aStateMachineIsNotIdle() {
+        assertEquals("0", transcript(() -> {
+            long startNanos = System.nanoTime();
+            Month state = Month.JANUARY;
+            while (version == 0 && state != Month.OCTOBER) {
+                if (state == Month.JANUARY) {
+                    state = Month.FEBRUARY;
+                } else if (state == Month.FEBRUARY) {
+                    state = Month.MARCH;
+                } else if (state == Month.MARCH) {
+                    state = Month.APRIL;
+                } else if (state == Month.APRIL) {
+                    state = Month.MAY;
+                } else if (state == Month.MAY) {
+                    state = Month.JUNE;
+                } else if (state == Month.JUNE) {
+                    state = Month.JULY;
+                } else if (state == Month.JULY) {
+                    state = Month.AUGUST;
+                } else if (state == Month.AUGUST) {
+                    state = Month.SEPTEMBER;
+                } else if (state == Month.SEPTEMBER) {
+                    state = Month.OCTOBER;
+                }
+            }
+            note((System.nanoTime() - startNanos) / 100_000);
+        }));
     }
 
     @Test

@@ -2,12 +2,15 @@ package dev.heddle.jvm.rewriting;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnNode;
@@ -116,18 +119,32 @@ final class StatelessLoops implements Opcodes {
                 stores.add(store);
             }
         }
-        return stores.stream().allMatch(store -> !defined.get(store.var) || rereads(store, assigned));
+        // A variable with several sources is state, as in a state machine that assigns enum constants.
+        Map<Integer, String> sources = new HashMap<>();
+        return stores.stream().filter(store -> defined.get(store.var)).allMatch(store -> {
+            String source = sourceOf(store, assigned);
+            return source != null && source.equals(sources.computeIfAbsent(store.var, any -> source));
+        });
     }
 
-    /** Returns true if a store copies a field or an atomic that is reached without any of the assigned variables. */
-    private static boolean rereads(VarInsnNode store, BitSet assigned) {
+    /**
+     * Returns the access path of the field or atomic that a store copies. Returns null if there is none, or if the path
+     * starts at an assigned variable.
+     */
+    private static String sourceOf(VarInsnNode store, BitSet assigned) {
+        String path = "";
         AbstractInsnNode source = store.getPrevious();
         while (source.getOpcode() == GETFIELD || source.getOpcode() == CHECKCAST || source.getOpcode() == DUP
                 || source.getOpcode() == DUP2 || source instanceof MethodInsnNode call && readsAtomic(call)) {
+            path = source instanceof FieldInsnNode field ? "." + field.name + path : path;
             source = source.getPrevious();
         }
-        return source.getOpcode() == GETSTATIC
-                || source.getOpcode() == ALOAD && !assigned.get(((VarInsnNode) source).var);
+        if (source instanceof FieldInsnNode field && field.getOpcode() == GETSTATIC) {
+            return field.owner + "." + field.name + path;
+        }
+        return source instanceof VarInsnNode load && load.getOpcode() == ALOAD && !assigned.get(load.var)
+                ? load.var + path
+                : null;
     }
 
     private static boolean readsAtomic(MethodInsnNode call) {
