@@ -77,8 +77,12 @@ final class TestCommand extends Subcommand {
     @Override
     public Integer call() {
         boolean replays = settings().has(Settings.SCHEDULE);
-        // A replay must not overwrite the results of the run that saved its schedule.
-        out = replays ? out.resolve("replay") : out;
+        reports = reports == null ? out : reports;
+        if (replays) {
+            // A replay must not overwrite the results of the run that saved its schedule.
+            out = out.resolve("replay");
+            reports = reports.resolve("replay");
+        }
         RunFiles.requireWritable(out.toString());
         RunSummary.deleteSummary(out);
         Shard shard = settings().find(Settings.SHARD).orElse(Shard.WHOLE);
@@ -96,7 +100,7 @@ final class TestCommand extends Subcommand {
                 : selected != null ? TestDiscovery.read(selected) : discover(paths);
         List<String> names = all.stream().map(TestSelection::className).toList();
         List<String> own = shard.select(names);
-        RunFiles.deleteEarlier(reports == null ? out : reports, TestReport.fileNames(own)::contains);
+        RunFiles.deleteEarlier(reports, TestReport.fileNames(own)::contains);
         List<TestSelection> classes = all.stream().filter(type -> own.contains(type.className())).toList();
         Reporter reporter = new Reporter();
         List<TestVerdict> verdicts = new ArrayList<>(new SuiteRun(
@@ -187,7 +191,7 @@ final class TestCommand extends Subcommand {
         @Override
         public void ofClass(String className, List<TestVerdict> verdicts) {
             try {
-                RunSummary.writeXml(verdicts, reports == null ? out : reports);
+                RunSummary.writeXml(verdicts, reports);
             } catch (IOException e) {
                 output().remark("cannot write the XML report for " + className + ": " + FileErrors.words(e));
             }

@@ -55,7 +55,8 @@ public class TestCommandTest {
         String schedule = (String) racy.get("schedule");
         assertEquals(ExitCode.VIOLATION, heddle("replay", schedule).exit());
         String page = Files.readString(out.resolve("index.html"));
-        assertEquals(ExitCode.VIOLATION, test("--schedule", schedule).exit());
+        assertEquals(ExitCode.VIOLATION, test("--schedule", schedule, "--reports", out.toString()).exit());
+        assertTrue(Files.readString(out.resolve("TEST-dev.heddle.cases.OwnFutures.xml")).contains("\"sound\""));
         assertEquals(page, Files.readString(out.resolve("index.html")));
         assertTrue(Files.exists(out.resolve("replay/index.html")));
         Files.copy(Path.of(schedule), Files.createDirectory(out.resolve("kept")).resolve("racy.schedule"));
