@@ -132,7 +132,7 @@ public final class Settings {
     public static final Setting<Long> EXECUTIONS = add("executions", new Role(BOTH, SEARCH),
             number(1),
             "The maximum number of executions. Default: no limit if a time is given; otherwise 100 for an"
-                    + " existing test, and 1,000 for a scenario in a build.");
+                    + " existing test, 1,000 for a scenario in a build, and 20 for an audit.");
 
     public static final Setting<Long> TIME = add("time", new Role(BOTH, SEARCH),
             DURATION,
