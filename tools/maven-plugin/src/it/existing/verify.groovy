@@ -10,5 +10,5 @@ assert log.contains('1 test is unsupported and therefore not checked; to accept 
         ' use -Dheddle.acceptUnsupported')
 // The replayed test passes only with the settings of Surefire's second execution.
 def replay = log.substring(log.lastIndexOf('Building existing'))
-assert replay.contains('asking maven-surefire-plugin (second)') && replay.contains('1 passed')
+assert replay.contains('settings of maven-surefire-plugin (second)') && replay.contains('1 passed')
 return true
