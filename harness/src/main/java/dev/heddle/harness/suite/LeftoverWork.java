@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * over if an earlier test or other leftover work created it.
  */
 public final class LeftoverWork {
-    /** The number of leftover events after which their waits double, so that a long test needs few extra steps. */
+    /** The number of events after which the waits of endless work double, so that a long test needs fewer steps. */
     private static final int EVENTS_PER_DOUBLING = 250_000;
     /** Limits these waits to about a millisecond. */
     private static final int MAX_DOUBLINGS = 10;
@@ -73,8 +73,16 @@ public final class LeftoverWork {
     /** Records that the running work creates a message, timer or task. */
     public void created(Pending pending) {
         if (running) {
-            pending.markLeftover(1 << Math.min(MAX_DOUBLINGS, events++ / EVENTS_PER_DOUBLING));
+            pending.markLeftover(waitMicros(events++));
         }
+    }
+
+    /**
+     * Returns the wait of the leftover event with the given number. A test may be waiting for this work, for example
+     * if a shared actor's timer picked it up, so the work gets as many steps at full speed as the test itself.
+     */
+    static int waitMicros(long event) {
+        return 1 << Math.min(MAX_DOUBLINGS, Math.max(0, event - TestProgram.MAX_STEPS) / EVENTS_PER_DOUBLING);
     }
 
     /** Returns the membership of a thread that the running thread starts. */

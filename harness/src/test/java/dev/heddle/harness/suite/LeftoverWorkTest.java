@@ -1,5 +1,6 @@
 package dev.heddle.harness.suite;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,5 +42,11 @@ class LeftoverWorkTest {
         framework.inherit();
         assertTrue(leftovers.newMembership().isLeftover());
         assertFalse(framework.isLeftover());
+    }
+
+    @Test
+    void leftoverWorkSlowsDownOnlyBeyondTheStepLimitOfATest() {
+        assertEquals(1, LeftoverWork.waitMicros(TestProgram.MAX_STEPS));
+        assertEquals(1_024, LeftoverWork.waitMicros(2 * TestProgram.MAX_STEPS));
     }
 }
