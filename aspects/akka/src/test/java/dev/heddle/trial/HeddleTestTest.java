@@ -293,7 +293,7 @@ class HeddleTestTest {
 
     @Test
     void anySettingCanBeInTheAnnotationOrAProperty(@TempDir Path directory) {
-        assertHas(only(run(InRounds.class)), TestExecutionResult.Status.FAILED, "rounds needs simulated time");
+        assertHas(only(run(InRounds.class)), TestExecutionResult.Status.FAILED, "rounds requires simulated time");
         assertHas(only(run(Holds.class, Map.of("heddle.bugs", "spills"))), TestExecutionResult.Status.FAILED,
                 "never-spills violated");
         Path missing = directory.resolve("known.txt");
