@@ -329,7 +329,9 @@ public final class Coordinator implements AutoCloseable {
      * changing if a handler hangs.
      */
     public long heartbeat() {
-        return heartbeat.getOpaque();
+        long step = heartbeat.getOpaque();
+        // Stopping a node with thousands of threads takes seconds, so each thread counts as a step.
+        return step == 0 ? 0 : step + world.threads().visits();
     }
 
     /** Stops the previous execution. Returns false if the target showed uncontrolled behavior while stopping. */

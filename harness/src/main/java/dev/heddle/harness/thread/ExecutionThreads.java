@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -63,6 +64,7 @@ public final class ExecutionThreads {
     private Runnable atEndOfStep;
     private Throwable thrown;
     private long suspensions;
+    private final AtomicLong visits = new AtomicLong();
     private volatile Thread running;
     private volatile boolean over = true;
     private volatile boolean aborted;
@@ -134,8 +136,14 @@ public final class ExecutionThreads {
 
     /** Lets a suspended thread run now. Returns when the thread's code has ended. */
     public void visit(Waiter other) {
+        visits.incrementAndGet();
         next = self();
         switchTo(other, next);
+    }
+
+    /** Returns the number of calls to {@link #visit} in all executions. Thread-safe. */
+    public long visits() {
+        return visits.get();
     }
 
     /** Records a thread that ends during the execution, so that {@link #run} waits for it to terminate. */

@@ -12,6 +12,7 @@ import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.replay.Match;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -141,6 +142,16 @@ class PreemptionTest {
         Outcome outcome = replay(events, TARGET.invariants());
         assertEquals("n1 has no such task pending",
                 assertInstanceOf(Outcome.Diverged.class, outcome).divergence().blockedReason());
+    }
+
+    @Test
+    void endingASuspendedThreadIsProgressForTheWatchdog() {
+        List<Long> beats = new ArrayList<>();
+        List<Event> events = Script.events(LOST_UPDATE.replaceAll("(?s)run n1 add.*", "crash n1"));
+        try (Coordinator coordinator = new Coordinator(TARGET, List.of(), RunOptions.on(NetworkKind.FIFO))) {
+            coordinator.run(1, ScheduleReplay.strict(events), (action, world) -> beats.add(coordinator.heartbeat()));
+        }
+        assertEquals(List.of(0L, 1L, 2L, 3L, 5L), beats.stream().map(beat -> beat - beats.get(0)).toList());
     }
 
     /** The counter never enters application code, so the exception misses, and its step is saved as a plain delivery. */
