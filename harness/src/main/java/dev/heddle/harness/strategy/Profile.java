@@ -60,7 +60,7 @@ public record Profile(int size, Turn turn, double stallRate,
     /** The factor for rates at routine points: library steps, timers, and memory that no other thread has used. */
     static final double ROUTINE = 0.15;
 
-    /** The length of a stall, and the distance between a perturbation and the event that it is aimed at. */
+    /** The distance between a perturbation and the event that it is aimed at. */
     static final LogUniform INSTANT_NANOS = new LogUniform(1e4, SimulatedTime.STALL_NANOS);
 
     /** The distance between related commands and faults. */

@@ -171,7 +171,8 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
                 || !rng.chance(profile.stallRate() * (routine ? Profile.ROUTINE : 1))) {
             return 0;
         }
-        long nanos = (long) Profile.INSTANT_NANOS.next(rng);
+        // The schedulers cover short delays. Stalls are long, so that a few of them outlast a short sleep.
+        long nanos = (long) (rng.nextDouble() * SimulatedTime.STALL_NANOS);
         budget.spend(world.nowNanos(), world.nowNanos() + nanos);
         return (int) TimeUnit.NANOSECONDS.toMicros(nanos);
     }

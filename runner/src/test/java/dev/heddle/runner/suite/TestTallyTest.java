@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.external.End;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
