@@ -94,7 +94,9 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         // Some other operations are admitted as well, because a race may be possible only on the first access.
         boolean admitted = preemptionsAt.getOrDefault(location, 0) < (mayRace ? maxPerLocation : Profile.MAX_DEPTH)
                 && (mayRace || rng.chance(shared ? rate : Profile.ROUTINE / occurrence));
-        if (!admitted || !isActive() || !mayDelay()) {
+        // Each choice looks at all ready steps, so a loop that keeps adding steps would take quadratic time.
+        boolean floods = Math.min(occurrence, world.ready().size()) > Profile.MAX_PREEMPTIONS;
+        if (!admitted || floods || !isActive() || !mayDelay()) {
             return false;
         }
         ChoicePoint own = Surveys.choicePoint(operation, world);
