@@ -154,7 +154,7 @@ class PreemptionTest {
         assertEquals(List.of(0L, 1L, 2L, 3L, 5L), beats.stream().map(beat -> beat - beats.get(0)).toList());
     }
 
-    /** The counter never enters application code, so the exception misses, and its step is saved as a plain delivery. */
+    /** The exception misses, because the counter has no application code. Its step is saved as a plain delivery. */
     @Test
     void aStepWhoseFaultMissesCountsTowardsTheStepLimit() {
         RunOptions options = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED);
