@@ -4,7 +4,9 @@ import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.spin.CaughtExceptions;
 import dev.heddle.jvm.spin.IdleDetector;
+import dev.heddle.jvm.spin.IterationBatch;
 import dev.heddle.jvm.spin.LoopSampler;
+import dev.heddle.jvm.spin.ReactionDetector;
 import dev.heddle.jvm.spin.Tracing;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -43,16 +45,12 @@ final class Spinning {
     private static final long HANDOFF_NANOS = 1_000;
     /** If no work arrives during a handoff pause, the next pause is longer by 1/N, where N is this number. */
     private static final int HANDOFF_GROWTH = 16;
-    /** The maximum number of source locations in a busy-wait loop. A larger loop is assumed to do real work. */
-    private static final int LONGEST_WAITING_LOOP = 10;
-    /** The number of source locations recorded right after a pause, to detect whether the loop reacted to a change. */
-    private static final int REACTION = 32;
     /** The ratio of the time waited so far to the next pause. Pauses keep growing, so a long wait needs few steps. */
     private static final int PRECISION = 100;
     private static final long LONGEST_PAUSE_NANOS = 100_000_000;
     /**
-     * The most work between two pauses of a leftover thread, or of a loop of slow operations. After a second, such a
-     * thread gets less and less of its processor, down to a tenth.
+     * The most work between two pauses of a leftover thread. After a second, such a thread gets less and less of
+     * its processor, down to a tenth.
      */
     private static final long THROTTLED_NANOS = LONGEST_PAUSE_NANOS / 10;
 
@@ -68,6 +66,8 @@ final class Spinning {
     private final SimulatedThread thread;
     private final CaughtExceptions exceptions = new CaughtExceptions();
     private final Tracing tracing = new Tracing();
+    private final ReactionDetector reactions = new ReactionDetector();
+    private final IterationBatch batch = new IterationBatch(() -> SimulatedJvm.outside(Frames::innermostCalls));
 
     /** The cost accumulated since the last pause, and the threshold at which the next pause is due. */
     private long owedNanos;
@@ -81,14 +81,6 @@ final class Spinning {
     private long lastPauseNanos;
     /** The length of the pauses while the thread takes turns with another, or else 0. */
     private long handoffNanos;
-    /**
-     * The source locations that the thread passed before its last pause, just after that pause, and much later. Each is
-     * a bit set.
-     */
-    private long placesBefore;
-    private long placesAfter;
-    private long placesLater;
-    private int passed;
     private int emptySelects;
     /** The cost of the slow operations in the current iteration. */
     private long slowNanos;
@@ -118,8 +110,8 @@ final class Spinning {
         waitedNanos = 0;
         lastPauseNanos = 0;
         handoffNanos = 0;
-        placesAfter = 0;
-        placesLater = 0;
+        reactions.reset();
+        batch.cancel();
     }
 
     boolean isPausing() {
@@ -241,27 +233,54 @@ final class Spinning {
         slowNanos = 0;
         if (!sampler.isRepeating()) {
             spend(nanos);
-        } else if ((owedNanos += nanos) >= Math.min(dueNanos, THROTTLED_NANOS)) {
+        } else if (batch.isRunning()) {
             owedNanos = 0;
+            if (batch.add(nanos)) {
+                endBatch();
+            }
+        } else if ((owedNanos += nanos) >= dueNanos || owedNanos >= FIRST_PAUSE_NANOS && trySkip()) {
+            owedNanos = 0;
+            pauseOrBeginBatch();
+        }
+    }
+
+    private void pauseOrBeginBatch() {
+        // An idle loop is not due soon, but may be waiting for one of the next iterations.
+        if (thread.membership.isLeftover() || !thread.process.probing.isEmpty()
+                || !batch.tryBegin(thread.process.jvm.world)) {
             pause(FIRST_PAUSE_NANOS);
+            return;
+        }
+        sampler.exhaustVisits();
+        if (trySkip()) {
+            endBatch();
+        }
+    }
+
+    private boolean trySkip() {
+        return !thread.membership.isLeftover()
+                && thread.process.jvm.world.deviations().throttle().trySkip(pausedNanos, batch.isRunning());
+    }
+
+    private void endBatch() {
+        long nanos = batch.end();
+        if (mayPause()) {
+            pausedNanos += nanos;
+            sleep(nanos);
         }
     }
 
     void countClockRead() {
         if (canPause()) {
             idle.recordClockRead();
+            batch.cancel();
             spend(CLOCK_NANOS);
         }
     }
 
     /** Records that the thread passes a source location in a loop. Only the lowest six bits of its number count. */
     void pass(int location) {
-        if (2 * owedNanos >= lastPauseNanos) {
-            placesLater |= 1L << location;
-        } else if (passed < REACTION) {
-            passed++;
-            placesAfter |= 1L << location;
-        }
+        reactions.pass(location, 2 * owedNanos >= lastPauseNanos);
     }
 
     /** Adds the simulated cost of an operation to the thread's running time. */
@@ -312,27 +331,13 @@ final class Spinning {
 
     /** Shortens the pauses of threads that take turns, because each handoff takes one full pause. */
     private void adaptToHandoffs() {
-        if (hasTakenTurn()) {
+        if (reactions.pause() && thread.process.jvm.suspended.stream()
+                .anyMatch(other -> other.process == thread.process && other.spinning.pausing)) {
             waitedNanos = 0;
             handoffNanos = Math.max(HANDOFF_NANOS, Math.min(FIRST_PAUSE_NANOS, lastPauseNanos) / 2);
         } else {
             handoffNanos = handoffNanos < FIRST_PAUSE_NANOS ? handoffNanos + handoffNanos / HANDOFF_GROWTH : 0;
         }
-        placesBefore = placesLater;
-        placesAfter = 0;
-        placesLater = 0;
-        passed = 0;
-    }
-
-    /**
-     * Returns true if the thread left its loop just after its pause and is waiting in a loop again, while another
-     * thread is also spinning.
-     */
-    private boolean hasTakenTurn() {
-        return placesLater != 0 && Long.bitCount(placesLater) <= LONGEST_WAITING_LOOP
-                && (placesAfter & ~(placesBefore | placesLater)) != 0
-                && thread.process.jvm.suspended.stream()
-                        .anyMatch(other -> other.process == thread.process && other.spinning.pausing);
     }
 
     private boolean canPause() {
@@ -381,6 +386,9 @@ final class Spinning {
     }
 
     private void sleep(long nanos) {
+        if (batch.isRunning()) {
+            batch.cancel();
+        }
         pausing = true;
         try {
             thread.await(SimulatedThread.State.SLEEPING, nanos);

@@ -225,9 +225,9 @@ class BusyLoopTest {
     }
 
     @Test
-    void aLongLoopAroundAMockSlowsDown() {
+    void aLongLoopAroundAMockPaysTheRealCost() {
         long millis = millisOfMockCalls(() -> count++ < 400_000);
-        assertTrue(millis > 15_000 && millis < 20_000, millis + " ms");
+        assertTrue(millis > 3_600 && millis < 4_400, millis + " ms");
     }
 
     private static long millisOfMockCalls(BooleanSupplier condition) {

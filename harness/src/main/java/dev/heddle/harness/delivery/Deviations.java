@@ -6,6 +6,7 @@ import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.thread.LoopThrottle;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,6 +50,7 @@ public final class Deviations {
     private Chooser chooser;
     private final Set<SpuriousWakeup> plannedWakeups = new HashSet<>();
     private boolean choosesWakeups;
+    private LoopThrottle throttle = new LoopThrottle(LoopThrottle.Mode.OFF);
 
     /** The callbacks through which a search chooses deviations. */
     public interface Chooser {
@@ -91,6 +93,15 @@ public final class Deviations {
     /** Lets a search choose the deviations for this execution. Must be called before the first step. */
     public void search(Chooser decisions) {
         chooser = decisions;
+    }
+
+    /** Sets the throttle for the next execution. A schedule does not record its effects. */
+    public void throttle(LoopThrottle next) {
+        throttle = next;
+    }
+
+    public LoopThrottle throttle() {
+        return throttle;
     }
 
     /** Returns the deviations that the search has chosen. Replaying them at time 0 reproduces the execution. */

@@ -265,6 +265,15 @@ public final class SimulatedTime extends TimeModel {
         return context.deviations().areEnabled() ? isAnyUsuallyDue(nanos, null) : isAnyDue(nanos, other -> true);
     }
 
+    /** Returns the time until the next step would be due without its postponement, up to a limit. */
+    public long nanosUntilWork(long limitNanos) {
+        long endNanos = context.nowNanos() + limitNanos;
+        for (Pending step : dueBy(endNanos + 2 * STALL_NANOS)) {
+            endNanos = Math.min(endNanos, step.usualNanos);
+        }
+        return endNanos - context.nowNanos();
+    }
+
     /**
      * Returns true if any step would be due without its postponement. Postponements are ignored because a search
      * extends them incrementally, whereas a replay knows them in advance.

@@ -37,6 +37,11 @@ public final class LoopSampler {
         }
     }
 
+    /** Stops admitting the locations that the loop has visited. */
+    public void exhaustVisits() {
+        visits.replaceAll((location, count) -> WATCHED_VISITS);
+    }
+
     /** Returns true once {@link #MAX_SAMPLES} is reached, after which any work is treated as a loop. */
     public boolean isExhausted() {
         return samples == MAX_SAMPLES;

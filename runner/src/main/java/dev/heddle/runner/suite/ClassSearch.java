@@ -1,15 +1,12 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.NumberedExecution;
-import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.runner.UsageException;
-import dev.heddle.runner.settings.InterleavingPlan;
+import dev.heddle.harness.thread.LoopThrottle;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -98,7 +95,7 @@ final class ClassSearch {
      */
     void run(TestExecutor own, int number) {
         long startNanos = WallClock.nanos();
-        Trial trial = number == 0 ? null : search(own, upcoming, number);
+        Trial trial = number == 0 ? null : search(own, upcoming, number, survey.throttle());
         synchronized (this) {
             executor = own;
             uncounted.put(number, trial);
@@ -116,14 +113,26 @@ final class ClassSearch {
         }
     }
 
-    private Trial search(TestExecutor own, TestSelection tests, int number) {
+    private Trial search(TestExecutor own, TestSelection tests, int number, LoopThrottle.Mode mode) {
         return options.plan().executions() == 1
-                ? own.replay(fixed(tests), "")
-                : own.search(fixed(tests), focus, new NumberedExecution(options.plan().seed(), number), survey);
+                ? own.runDefault(fixed(tests))
+                : own.search(fixed(tests), focus, new NumberedExecution(options.plan().seed(), number), survey, mode);
+    }
+
+    /** Repeats a throttled trial in full, unless all its failures have already occurred without throttling. */
+    private Trial confirm(Trial trial, int number) {
+        boolean doubtful = trial.throttled() && !trial.problems().stream().allMatch(name -> isKnown(name, trial));
+        return doubtful ? search(executor, trial.interleaving().selection(), number, LoopThrottle.Mode.OFF) : trial;
+    }
+
+    private boolean isKnown(String name, Trial trial) {
+        TestCheck check = TestCheck.named(name);
+        return check.isWarning() ? warnings.isConfirmed(check)
+                : trial.uncontrolled(name) == null && tallies.containsKey(name) && tally(name).hasFailedAs(trial);
     }
 
     private void begin() {
-        options.kept().forEach(this::replayIfSelected);
+        remarks.addAll(new RegressionReplays(options, executor, this::tally, warnings).run(selection));
         first = options.plan().executions() == 0 ? null : execute(0, null);
         survey = first == null ? survey : first.survey();
         if (first != null && hungAfterTests(first)) {
@@ -159,7 +168,7 @@ final class ClassSearch {
             return List.of();
         }
         TestSelection remaining = selected(leftOut());
-        Trial rest = executor.replay(fixed(remaining), "");
+        Trial rest = executor.runDefault(fixed(remaining));
         return Stream.concat(first.tests().stream().filter(remaining::includes), Stream.of(TestProgress.FIXTURE))
                 .filter(test -> first.passed(test) && !rest.passed(test) && !retired.containsKey(test)).toList();
     }
@@ -223,50 +232,6 @@ final class ClassSearch {
         return leftOut.isEmpty() ? selection : selection.with(without(leftOut));
     }
 
-    private void replayIfSelected(Schedule kept) {
-        TestSelection subject = Interleaving.subject(kept.header());
-        for (String test : subject.tests()) {
-            if (subject.className().equals(selection.className()) && selection.includes(test)) {
-                TestCheck check = Interleaving.check(test, kept.header().targetOptions());
-                Trial trial = executor.replay(Interleaving.of(kept), check.name());
-                warnings.addKept(check, trial);
-                if (trial.tests().contains(test) || trial.passed(test)) {
-                    tally(test).addKept(test, trial);
-                    Caveats caveats = new Caveats(Set.copyOf(trial.progress().remarks()));
-                    tally(test).otherVersions.addAll(caveats.otherVersions(kept.header().servers()));
-                    if (trial.passed(test) && options.plan().executions() > 0
-                            && options.known().lists(subject.className() + "#" + test)) {
-                        confirmFix(test, trial.interleaving().selection());
-                    }
-                } else if (trial.tests().contains(TestProgress.FIXTURE)) {
-                    tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, trial);
-                } else if (options.plan().executions() == 0) {
-                    throw new UsageException("the schedule is for the test '" + test + "', which does not exist in "
-                            + subject.className() + "; correct its target");
-                } else {
-                    remarks.add(Orphans.remark(subject.className() + "#" + test));
-                }
-            }
-        }
-    }
-
-    /**
-     * Looks for another failing schedule for a known flaky test. Passing under the saved schedule is not enough,
-     * because that schedule no longer matches once source lines have moved.
-     */
-    private void confirmFix(String test, TestSelection tests) {
-        ClassSurvey own = ClassSurvey.NONE;
-        for (int i = 0; i < InterleavingPlan.EXECUTIONS && tally(test).failing == null && !stopped.getAsBoolean();
-                i++) {
-            Trial trial =
-                    executor.search(fixed(tests), test, new NumberedExecution(options.plan().seed(), i), own);
-            own = trial.survey();
-            if (trial.failed(test)) {
-                tally(test).addKept(test, trial);
-            }
-        }
-    }
-
     private Interleaving fixed(TestSelection tests) {
         return Interleaving.fixed(tests, options.plan().beginsAt());
     }
@@ -291,7 +256,8 @@ final class ClassSearch {
             TestSelection next = selected(leftOut);
             trial = trial == null && early != null && early.interleaving().selection().equals(next)
                     ? early
-                    : search(executor, next, number);
+                    : search(executor, next, number, survey.throttle());
+            trial = confirm(trial, number);
             TestProgress progress = trial.progress();
             remarks.addAll(progress.remarks());
             if (!progress.isComplete() && progress.planned().isEmpty() && !stopped.getAsBoolean() && learnNames()) {

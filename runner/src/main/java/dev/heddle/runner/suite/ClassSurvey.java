@@ -3,6 +3,7 @@ package dev.heddle.runner.suite;
 import dev.heddle.harness.scheduler.Survey;
 import dev.heddle.harness.strategy.Surveys;
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.thread.LoopThrottle;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,15 @@ import java.util.stream.Stream;
  * @param shared the variables that several threads access
  * @param byTest the surveys in the order of the tests
  * @param afterTests the survey of the code that runs after the last test
+ * @param throttle the loops that the search throttles
  */
-record ClassSurvey(Set<String> shared, Map<String, Survey> byTest, Survey afterTests) {
-    static final ClassSurvey NONE = new ClassSurvey(Set.of(), Map.of(), new Survey());
+record ClassSurvey(Set<String> shared, Map<String, Survey> byTest, Survey afterTests, LoopThrottle.Mode throttle) {
+    static final ClassSurvey NONE = new ClassSurvey(Set.of(), Map.of(), new Survey(), LoopThrottle.Mode.LONG_LOOPS);
 
-    static ClassSurvey of(Set<String> shared, List<String> tests, Surveys surveys) {
+    static ClassSurvey of(Set<String> shared, List<String> tests, Surveys surveys, LoopThrottle throttle) {
         Map<String, Survey> byTest = new LinkedHashMap<>();
         tests.forEach(test -> byTest.put(test, surveys.of(byTest.size())));
-        return new ClassSurvey(Set.copyOf(shared), byTest, surveys.of(tests.size()));
+        return new ClassSurvey(Set.copyOf(shared), byTest, surveys.of(tests.size()), throttle.nextMode());
     }
 
     /** Returns the surveys for an execution that runs only the selected tests. */

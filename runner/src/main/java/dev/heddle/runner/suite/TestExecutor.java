@@ -30,6 +30,8 @@ import dev.heddle.harness.suite.TestFailure;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult;
+import dev.heddle.harness.thread.LoopThrottle;
+import dev.heddle.harness.thread.LoopThrottle.Mode;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.DeadlockDetector;
 import dev.heddle.runner.UsageException;
@@ -98,17 +100,30 @@ final class TestExecutor implements AutoCloseable {
      * @param survey the {@linkplain Trial#survey survey} from execution 0
      */
     Trial search(Interleaving fixed, String focus, NumberedExecution execution, ClassSurvey survey) {
+        return confirmed(focus, survey.throttle(), mode -> search(fixed, focus, execution, survey, mode));
+    }
+
+    /** Runs an execution, and repeats it without throttling if that may have caused a failure. */
+    private static Trial confirmed(String focus, Mode mode, Function<Mode, Trial> execution) {
+        Trial trial = execution.apply(mode);
+        boolean doubtful = trial.throttled() && (trial.failed(focus) || !trial.problems().isEmpty());
+        return doubtful ? execution.apply(Mode.OFF) : trial;
+    }
+
+    /** Runs one search execution. If it was {@linkplain Trial#throttled throttled}, the caller must confirm it. */
+    Trial search(Interleaving fixed, String focus, NumberedExecution execution, ClassSurvey survey, Mode mode) {
         Opened own = open(fixed, focus);
+        LoopThrottle throttle = new LoopThrottle(mode);
         IntSupplier runningTest = () -> own.program.progress().count();
         Set<String> shared = own.coordinator.world().preemptions().sharedVariables();
         if (execution.number() == 0) {
             Surveys surveys = new Surveys(List.of(), runningTest);
-            Trial trial = run(fixed, focus, StepListener.NONE, surveys::record);
+            Trial trial = run(fixed, focus, StepListener.NONE, throttle, surveys::record);
             // The code of an abandoned execution may still be running.
-            return opened == own ? trial.with(ClassSurvey.of(shared, trial.tests(), surveys)) : trial;
+            return opened == own ? trial.with(ClassSurvey.of(shared, trial.tests(), surveys, throttle)) : trial;
         }
         Interleaving interleaving = fixed.withSeed(NodeRandom.seedOfExecution(execution.seed(), execution.number()));
-        return run(interleaving, focus, StepListener.NONE, world -> {
+        return run(interleaving, focus, StepListener.NONE, throttle, world -> {
             shared.addAll(survey.shared());
             world.deviations().allowSpuriousWakeups(spuriousWakeups);
             return ThreadSearch.start(world, execution.profile(0), execution.rng().nextLong(),
@@ -130,13 +145,19 @@ final class TestExecutor implements AutoCloseable {
         }
     }
 
+    /** Runs all selected tests in the default schedule, without a survey. */
+    Trial runDefault(Interleaving fixed) {
+        return confirmed("", Mode.LONG_LOOPS,
+                mode -> run(fixed, "", StepListener.NONE, new LoopThrottle(mode), world -> () -> {}));
+    }
+
     /** Replays an execution. Ignores deviations whose steps do not occur. */
     Trial replay(Interleaving interleaving, String focus) {
         return replay(interleaving, focus, StepListener.NONE);
     }
 
     Trial replay(Interleaving interleaving, String focus, StepListener listener) {
-        return run(interleaving, focus, listener, world -> () -> {});
+        return run(interleaving, focus, listener, new LoopThrottle(Mode.OFF), world -> () -> {});
     }
 
     /** Replays an execution and records its steps. */
@@ -185,7 +206,7 @@ final class TestExecutor implements AutoCloseable {
     record Recorded(Trial trial, ExecutionRecord record) {}
 
     /** @param afterBoot called when the process exists, but has not run yet; returns the action before each step */
-    private Trial run(Interleaving interleaving, String focus, StepListener listener,
+    private Trial run(Interleaving interleaving, String focus, StepListener listener, LoopThrottle throttle,
             Function<World, Runnable> afterBoot) {
         if (tooLate.getAsBoolean()) {
             throw new CancellationException();
@@ -193,6 +214,7 @@ final class TestExecutor implements AutoCloseable {
         Opened own = open(interleaving, focus);
         TestProgram program = own.program;
         Coordinator coordinator = own.coordinator;
+        coordinator.world().deviations().throttle(throttle);
         History history = coordinator.world().history();
         long stepsBefore = history.steps();
         ScheduleReplay replay = ScheduleReplay.lenient(interleaving.events());
@@ -225,7 +247,7 @@ final class TestExecutor implements AutoCloseable {
                 31 * sequence[0] + chosen.stream().filter(event -> event instanceof Preempt
                         || event instanceof SpuriousWakeup).toList().hashCode(),
                 ClassSurvey.NONE,
-                opened == own ? coordinator.world().preemptions().unreached() : null);
+                opened == own ? coordinator.world().preemptions().unreached() : null, throttle.wasUsed());
     }
 
     private void runWithinLimits(Callable<Outcome> execution, Opened own, long seed) {

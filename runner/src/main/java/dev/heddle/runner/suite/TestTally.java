@@ -77,6 +77,11 @@ final class TestTally {
         }
     }
 
+    /** Returns true if the signature of the test's failure in a trial has been recorded before. */
+    boolean hasFailedAs(Trial trial) {
+        return signatures.contains(signatureOf.apply(trial));
+    }
+
     /** Returns true if the test has failed, but only in known ways. */
     boolean isListed() {
         return failing != null && listed.test(signature);
@@ -86,7 +91,8 @@ final class TestTally {
      * Returns true if an earlier failure may have caused the test to fail in the second trial, but not in the first.
      */
     private static boolean isClearer(Trial trial, Trial other, String test) {
-        return trial.excess(test) == null && trial.failedBefore(test).isEmpty() && other.failedBefore(test).isPresent();
+        return !trial.throttled() && trial.excess(test) == null && trial.failedBefore(test).isEmpty()
+                && other.failedBefore(test).isPresent();
     }
 
     /** Records the result of a regression schedule. */

@@ -116,6 +116,10 @@ final class ThreadWarnings {
         }
     }
 
+    boolean isConfirmed(TestCheck check) {
+        return suspects.containsKey(check) && suspects.get(check).tally.failing != null;
+    }
+
     /** Returns the number of warnings that are ready to be explained. */
     long settled() {
         return suspects.values().stream().filter(suspect -> suspect.tally.isSettledFailure()).count();

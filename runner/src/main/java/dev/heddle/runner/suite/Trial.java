@@ -9,6 +9,7 @@ import dev.heddle.harness.suite.TestResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One execution of a set of tests, with its results.
@@ -18,15 +19,26 @@ import java.util.Optional;
  * @param fingerprint a hash of the step sequence and the preemption locations
  * @param survey the survey that a search execution made or used
  * @param unreached a scheduled preemption whose location was never reached, or null
+ * @param throttled true if loop iterations were omitted, so that failures may be false alarms, and may not replay
  */
 record Trial(
         Interleaving interleaving, TestProgress progress, Map<String, TestFailure> failures, long steps,
         long fingerprint,
-        ClassSurvey survey, Preempt unreached) {
+        ClassSurvey survey, Preempt unreached, boolean throttled) {
 
     Trial with(ClassSurvey other) {
-        return new Trial(interleaving, progress, failures, steps, fingerprint, other, unreached);
+        return new Trial(interleaving, progress, failures, steps, fingerprint, other, unreached, throttled);
     }
+
+    /**
+     * Returns the names of the checks that failed or were unsupported. Omits waiting threads, which are mostly idle
+     * workers; {@link ThreadWarnings} confirms them with a replay.
+     */
+    List<String> problems() {
+        return Stream.concat(failures.keySet().stream().filter(name -> !TestCheck.named(name).isAboutWaiting()),
+                tests().stream().filter(test -> uncontrolled(test) != null)).distinct().toList();
+    }
+
     /** Returns true if a test passed. The fixture passes unless it reports a failure. */
     boolean passed(String test) {
         TestCheck check = TestCheck.named(test);

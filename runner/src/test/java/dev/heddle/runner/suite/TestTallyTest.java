@@ -35,7 +35,7 @@ class TestTallyTest {
             }
         }
         progress.ended(true);
-        return new Trial(null, progress, failures, 0, 0, ClassSurvey.NONE, null);
+        return new Trial(null, progress, failures, 0, 0, ClassSurvey.NONE, null, false);
     }
 
     private static Trial trial(Status status) {
@@ -105,7 +105,7 @@ class TestTallyTest {
                 new UncontrolledBehavior("blocks", "", new UncontrolledBehavior.HangingThread(new Thread()));
         Interleaving deviating = Interleaving.fixed(null, null).with(List.of(new End()));
         Trial inconclusive = new Trial(
-                deviating, trial(Status.PASSED, hang, TEST).progress(), Map.of(), 0, 0, ClassSurvey.NONE, null);
+                deviating, trial(Status.PASSED, hang, TEST).progress(), Map.of(), 0, 0, ClassSurvey.NONE, null, false);
 
         add(inconclusive);
         assertNull(tally.rejection);
@@ -129,7 +129,7 @@ class TestTallyTest {
     void theFixturePassesOnlyIfAllTestsHaveRun() {
         assertTrue(trial(Status.PASSED).passed(TestProgress.FIXTURE));
         assertFalse(trial(Status.PASSED).passed("unknown"));
-        assertFalse(new Trial(null, new TestProgress(() -> 0), Map.of(), 0, 0, ClassSurvey.NONE, null)
+        assertFalse(new Trial(null, new TestProgress(() -> 0), Map.of(), 0, 0, ClassSurvey.NONE, null, false)
                 .passed(TestProgress.FIXTURE));
     }
 
@@ -138,7 +138,7 @@ class TestTallyTest {
         Trial failing = trial(Status.FAILED);
         Trial other = new Trial(
                 null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0,
-                ClassSurvey.NONE, null);
+                ClassSurvey.NONE, null, false);
 
         assertTrue(trial(Status.FAILED).failedAs(failing, TEST));
         assertFalse(other.failedAs(failing, TEST));

@@ -1,0 +1,86 @@
+package dev.heddle.runner.suite;
+
+import dev.heddle.harness.coverage.Caveats;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.suite.TestCheck;
+import dev.heddle.harness.suite.TestProgress;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.settings.InterleavingPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The replays of a class's saved schedules, which precede its search. */
+final class RegressionReplays {
+    private final SuiteOptions options;
+    private final TestExecutor executor;
+    private final Function<String, TestTally> tallies;
+    private final ThreadWarnings warnings;
+    private final List<Remark> orphans = new ArrayList<>();
+
+    RegressionReplays(
+            SuiteOptions options, TestExecutor executor, Function<String, TestTally> tallies, ThreadWarnings warnings) {
+        this.options = options;
+        this.executor = executor;
+        this.tallies = tallies;
+        this.warnings = warnings;
+    }
+
+    /** Replays the schedules of the selected tests. Returns a remark for each schedule whose test does not exist. */
+    List<Remark> run(TestSelection selection) {
+        for (Schedule kept : options.kept()) {
+            TestSelection subject = Interleaving.subject(kept.header());
+            if (subject.className().equals(selection.className())) {
+                subject.tests().stream().filter(selection::includes)
+                        .forEach(test -> replay(kept, subject.className(), test));
+            }
+        }
+        return orphans;
+    }
+
+    private void replay(Schedule kept, String className, String test) {
+        TestCheck check = Interleaving.check(test, kept.header().targetOptions());
+        Trial trial = executor.replay(Interleaving.of(kept), check.name());
+        warnings.addKept(check, trial);
+        if (trial.tests().contains(test) || trial.passed(test)) {
+            tally(test).addKept(test, trial);
+            Caveats caveats = new Caveats(Set.copyOf(trial.progress().remarks()));
+            tally(test).otherVersions.addAll(caveats.otherVersions(kept.header().servers()));
+            if (trial.passed(test) && options.plan().executions() > 0
+                    && options.known().lists(className + "#" + test)) {
+                confirmFix(test, trial.interleaving().selection());
+            }
+        } else if (trial.tests().contains(TestProgress.FIXTURE)) {
+            tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, trial);
+        } else if (options.plan().executions() == 0) {
+            throw new UsageException("the schedule is for the test '" + test + "', which does not exist in "
+                    + className + "; correct its target");
+        } else {
+            orphans.add(Orphans.remark(className + "#" + test));
+        }
+    }
+
+    /**
+     * Looks for another failing schedule for a known flaky test. Passing under the saved schedule is not enough,
+     * because that schedule no longer matches once source lines have moved.
+     */
+    private void confirmFix(String test, TestSelection tests) {
+        Interleaving fixed = Interleaving.fixed(tests, options.plan().beginsAt());
+        ClassSurvey own = ClassSurvey.NONE;
+        for (int i = 0; i < InterleavingPlan.EXECUTIONS && tally(test).failing == null && !executor.isStopped(); i++) {
+            Trial trial = executor.search(fixed, test, new NumberedExecution(options.plan().seed(), i), own);
+            own = trial.survey();
+            if (trial.failed(test)) {
+                tally(test).addKept(test, trial);
+            }
+        }
+    }
+
+    private TestTally tally(String test) {
+        return tallies.apply(test);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.heddle.runner.suite;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.thread.LoopThrottle;
+import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.settings.InterleavingPlan;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class ClassSearchTest {
+    private static final TestClasses CLASSES = TestClasses.of(ClassSearchTest.class);
+
+    @AutoClose
+    private static final TestExecutor EXECUTOR = new TestExecutor(CLASSES, () -> false);
+
+    private static TestSelection select(String name) {
+        return TestSelection.parse("dev.heddle.awkward." + name);
+    }
+
+    private static ClassSearch search(String name, int executions, Schedule... kept) {
+        SuiteOptions options = new SuiteOptions(CLASSES,
+                new InterleavingPlan(1, null, executions, InterleavingPlan.UNTIMED), List.of(kept),
+                AcceptedFailures.NONE, Path.of("unused"), Path::toString);
+        ClassSearch search = new ClassSearch(select(name), options, () -> false);
+        IntStream.range(0, executions).forEach(number -> search.run(EXECUTOR, number));
+        return search;
+    }
+
+    private static void assertPasses(String test, int executions) {
+        TestTally tally = search("SlowLoops#" + test, executions).tallies(EXECUTOR).get(test);
+        assertEquals(executions, tally.executions);
+        assertEquals(0, tally.failures);
+    }
+
+    @Test
+    void throttlingDoesNotFailASoundTest() {
+        assertPasses("finishesInTime", 1);
+        assertPasses("finishesInTime", 2);
+        assertPasses("countsPolls", 3);
+    }
+
+    @Test
+    void skippingAPollingLoopDoesNotChangeTheSchedule() {
+        Interleaving fixed = Interleaving.fixed(select("SlowLoops#polls"), null);
+        Trial first = EXECUTOR.search(fixed, "", new NumberedExecution(1, 0), ClassSurvey.NONE);
+        assertFalse(first.throttled());
+        for (int number = 1; number < 7; number++) {
+            NumberedExecution execution = new NumberedExecution(1, number);
+            Trial quick = EXECUTOR.search(fixed, "", execution, first.survey());
+            Trial full = EXECUTOR.search(fixed, "", execution, first.survey(), LoopThrottle.Mode.OFF);
+
+            assertTrue(quick.throttled());
+            assertEquals(full.fingerprint(), quick.fingerprint());
+            assertEquals(full.steps(), EXECUTOR.replay(full.interleaving(), "").steps());
+        }
+    }
+}
