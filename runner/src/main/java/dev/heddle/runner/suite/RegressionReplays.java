@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.coverage.Caveats;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.schedule.Schedule;
@@ -56,12 +57,27 @@ final class RegressionReplays {
             }
         } else if (trial.tests().contains(TestProgress.FIXTURE)) {
             tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, trial);
+        } else if (endedBefore(trial, test)) {
+            tally(test).rejection = executor.isStopped() ? null : unchecked(trial);
         } else if (options.plan().executions() == 0) {
             throw new UsageException("the schedule is for the test '" + test + "', which does not exist in "
                     + className + "; correct its target");
         } else {
             orphans.add(Orphans.remark(className + "#" + test));
         }
+    }
+
+    /** Returns true if a trial ended early, and the test may exist. Not every framework announces its tests. */
+    private static boolean endedBefore(Trial trial, String test) {
+        List<String> planned = trial.progress().planned();
+        return !trial.progress().isComplete()
+                && (planned.isEmpty() || planned.stream().anyMatch(method -> TestSelection.isOf(test, method)));
+    }
+
+    private static UncontrolledBehavior unchecked(Trial trial) {
+        String culprit = trial.tests().stream().reduce((earlier, later) -> later).orElse(TestProgress.FIXTURE);
+        String what = "its saved schedule could not be checked, because the run ended early, at " + culprit;
+        return new UncontrolledBehavior(what, "fix that test first, or record a new schedule", new Throwable(what));
     }
 
     /**
