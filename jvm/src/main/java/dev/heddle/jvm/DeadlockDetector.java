@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.LogLine;
@@ -73,12 +74,20 @@ public final class DeadlockDetector {
                 .reduce((waits, wait) -> waits + ", and " + wait);
     }
 
+    /** Turns a hang on an unsimulated lock into a failure if it is a deadlock. */
+    public static UncontrolledBehavior diagnose(UncontrolledBehavior hang) {
+        return hang.blockedThread().flatMap(thread -> describeBlocked(thread)
+                .map(deadlock -> UncontrolledBehavior.overLimit(deadlock, "acquire the locks in a consistent order",
+                        new UncontrolledBehavior.DeadlockedThread(thread))))
+                .orElse(hang);
+    }
+
     /**
      * Describes the deadlock, if any, of a thread that is blocked on an unsimulated lock. Any thread may call this
      * method, because the execution is stuck.
      */
     @SuppressWarnings("deprecation")
-    public static Optional<String> describeBlocked(Thread real) {
+    private static Optional<String> describeBlocked(Thread real) {
         SimulatedThread blocked = SimulatedThread.on(real);
         ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {real.getId()}, true, false)[0];
         if (blocked == null || info == null) {

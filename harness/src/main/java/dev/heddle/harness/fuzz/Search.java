@@ -77,6 +77,14 @@ public final class Search {
     }
 
     private void work() {
+        boolean abandoned;
+        do {
+            abandoned = runWorker();
+        } while (abandoned);
+    }
+
+    /** Runs executions. Returns true if one had to be abandoned, so that a new worker must take over. */
+    private boolean runWorker() {
         Worker worker = new Worker(options);
         workers.add(worker);
         String name = Thread.currentThread().getName();
@@ -92,7 +100,9 @@ public final class Search {
                 throw e;
             }
             FailingExecution failing = worker.hung(e.behavior(), upcoming.get());
-            if (worker.hasBegun()) {
+            if (worker.tryAbandon(failing)) {
+                return true;
+            } else if (worker.hasBegun()) {
                 found(failing);
             } else {
                 // The target hung during startup in this process. Other processes in the search may still succeed.
@@ -100,6 +110,7 @@ public final class Search {
                 queue.stop();
             }
         }
+        return false;
     }
 
     /** Returns the number of the next execution, or -1 if there is none to run. */

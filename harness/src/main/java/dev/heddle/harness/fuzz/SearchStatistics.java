@@ -64,6 +64,16 @@ public record SearchStatistics(
                 new TreeMap<>(signature.isEmpty() ? Map.of() : Map.of(signature, 1L)));
     }
 
+    /** Returns the statistics for an execution that blocked on an unsimulated lock. */
+    static SearchStatistics ofAbandoned(World world) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - World.EPOCH_NANOS);
+        String cause = "a thread blocked on a JDK lock that Heddle does not simulate";
+        Map<Remark, Long> remarks = Map.of(new Remark(Remark.Topic.SOUGHT, "executions in which " + cause), 1L,
+                new Remark(Remark.Topic.UNFINISHED, cause + "; guard the shared object with a separate lock"), 1L);
+        return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(ExecutionEnd.ABANDONED, 1L)), 0,
+                new TreeMap<>(remarks), Leaks.NONE, new TreeMap<>());
+    }
+
     SearchStatistics plus(SearchStatistics other) {
         if (ends.isEmpty() || other.ends.isEmpty()) {
             return ends.isEmpty() ? other : this;

@@ -1,5 +1,7 @@
 package dev.heddle.harness.fuzz;
 
+import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.ClientEvent;
@@ -97,7 +99,7 @@ final class Worker {
      * @param upcoming the number assigned to the failure if the worker hangs before its first execution
      */
     FailingExecution hung(UncontrolledBehavior uncontrolled, long upcoming) {
-        Outcome outcome = new Outcome.Unsupported(uncontrolled);
+        Outcome outcome = new Outcome.Unsupported(hasBegun() ? coordinator.diagnose(uncontrolled) : uncontrolled);
         FailingExecution bare = new FailingExecution(hasBegun() ? current : upcoming, outcome,
                 new Schedule(options.header(), List.of()));
         try {
@@ -109,6 +111,20 @@ final class Worker {
                 coordinator.world().threads().abort();
             }
         }
+    }
+
+    /**
+     * Counts a hung execution as abandoned if it blocked on an unsimulated lock after a preemption, without a deadlock.
+     * The target is not to blame for that. Returns false for any other hang.
+     */
+    boolean tryAbandon(FailingExecution hung) {
+        boolean inconclusive = hung.outcome() instanceof Outcome.Unsupported unsupported
+                && unsupported.uncontrolled().blockedThread().isPresent()
+                && hung.schedule().events().stream().map(At::plain).anyMatch(Preempt.class::isInstance);
+        if (inconclusive) {
+            tally = tally.plus(new Tally(0, 0, 0, 0, SearchStatistics.ofAbandoned(coordinator.world()), 0));
+        }
+        return inconclusive;
     }
 
     /** Returns true if the worker has started its first execution. */

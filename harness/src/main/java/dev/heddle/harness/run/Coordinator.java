@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /**
  * The driver that runs executions of one target, one after the other, on one thread.
  *
- * <p>Not thread-safe, except that a watchdog may call {@link #heartbeat} and {@link #world}.
+ * <p>Not thread-safe, except that a watchdog may call {@link #heartbeat}, {@link #diagnose} and {@link #world}.
  */
 public final class Coordinator implements AutoCloseable {
     private static final long MILLISECOND = 1_000_000;
@@ -309,6 +309,11 @@ public final class Coordinator implements AutoCloseable {
             events.add(new At(SimulatedTime.roundest(nanos, nanos + nanos / 10 + MILLISECOND), new End()));
         }
         return events;
+    }
+
+    /** Returns the {@linkplain TargetSystem#diagnose cause} of the current execution's hang. */
+    public UncontrolledBehavior diagnose(UncontrolledBehavior hang) {
+        return system.diagnose(hang);
     }
 
     public Target target() {

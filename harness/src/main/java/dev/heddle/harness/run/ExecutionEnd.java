@@ -11,6 +11,7 @@ public enum ExecutionEnd {
     STUCK("ended with a handler blocked indefinitely"),
     NOT_STARTED("had a server that never accepted clients"),
     NOT_READY("never became ready"),
+    ABANDONED("blocked on an unsimulated JDK lock"),
     FAILURE("ended with a violation or an error");
 
     private final String words;

@@ -3,6 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.StableText;
 import java.util.List;
@@ -32,6 +33,11 @@ public interface TargetSystem extends AutoCloseable {
     /** Returns true while code is preempted, so that the state of its node may be partially updated. */
     default boolean isPreempted() {
         return false;
+    }
+
+    /** Returns the deadlock that causes a hang, or else the hang itself. Called by the watchdog's thread. */
+    default UncontrolledBehavior diagnose(UncontrolledBehavior hang) {
+        return hang;
     }
 
     /** Runs the engine's code, which may call the scenario's functions and read the application's objects. */

@@ -256,7 +256,7 @@ final class TestExecutor implements AutoCloseable {
                 abandon(own, progress -> progress.abandoned(rejected.uncontrolled()));
             }
         } catch (UncontrolledException hung) {
-            abandon(own, progress -> progress.abandoned(diagnose(hung.behavior())));
+            abandon(own, progress -> progress.abandoned(DeadlockDetector.diagnose(hung.behavior())));
         } catch (HookError refusal) {
             abandon(own, progress -> progress.abandoned(
                     new UncontrolledBehavior(refusal.getMessage(), "run this test without Heddle", refusal)));
@@ -266,14 +266,6 @@ final class TestExecutor implements AutoCloseable {
         } catch (CancellationException cancelled) {
             abandon(own, progress -> progress.ended(false));
         }
-    }
-
-    /** Turns a hang on an unsimulated lock into a failure if it is a deadlock. */
-    private static UncontrolledBehavior diagnose(UncontrolledBehavior hang) {
-        return hang.blockedThread().flatMap(thread -> DeadlockDetector.describeBlocked(thread)
-                .map(deadlock -> UncontrolledBehavior.overLimit(deadlock, "acquire the locks in a consistent order",
-                        new UncontrolledBehavior.DeadlockedThread(thread))))
-                .orElse(hang);
     }
 
     /** Returns the per-step and per-test limits. The per-test limit also ends a loop that sleeps or sends. */

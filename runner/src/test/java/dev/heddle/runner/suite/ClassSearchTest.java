@@ -60,7 +60,9 @@ class ClassSearchTest {
 
             assertTrue(quick.throttled());
             assertEquals(full.fingerprint(), quick.fingerprint());
-            assertEquals(full.steps(), EXECUTOR.replay(full.interleaving(), "").steps());
+            // A replay takes one step to plan each deviation.
+            assertEquals(quick.steps() + quick.interleaving().deviations().size(),
+                    EXECUTOR.replay(quick.interleaving(), "").steps());
         }
     }
 

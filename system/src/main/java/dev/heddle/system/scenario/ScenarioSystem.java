@@ -5,8 +5,10 @@ import dev.heddle.api.Commands;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.jvm.DeadlockDetector;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticState;
 import dev.heddle.system.definition.Definition;
@@ -69,6 +71,11 @@ public abstract class ScenarioSystem implements TargetSystem {
     @Override
     public final boolean isPreempted() {
         return jvm.isPreempted();
+    }
+
+    @Override
+    public final UncontrolledBehavior diagnose(UncontrolledBehavior hang) {
+        return DeadlockDetector.diagnose(hang);
     }
 
     @Override
