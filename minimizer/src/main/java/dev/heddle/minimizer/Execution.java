@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -26,6 +27,12 @@ public record Execution(
             throw new IllegalArgumentException("expected one step per event, but got " + steps.size() + " for "
                     + Quantity.of(schedule.events().size(), "event"));
         }
+    }
+
+    /** Returns an execution whose events have no known causal relations, as in simulated time. */
+    public static Execution of(List<String> nodes, Schedule schedule, Violation violation, long length) {
+        return new Execution(nodes, schedule, violation, Collections.nCopies(schedule.events().size(), Step.UNRELATED),
+                List.of(), length);
     }
 
     /** Returns the events of the schedule. */

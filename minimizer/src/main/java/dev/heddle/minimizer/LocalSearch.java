@@ -98,7 +98,9 @@ public final class LocalSearch {
         Execution before;
         do {
             before = current;
-            for (Reduction reduction : reductions.apply(current)) {
+            List<Reduction> affordable =
+                    options.isExpensive(current) ? Reductions.essential(current) : reductions.apply(current);
+            for (Reduction reduction : affordable) {
                 // Late events come first, because they have fewer consequences.
                 int index = current.events().size() - 1;
                 while (index >= 0 && !isOver()) {
@@ -171,7 +173,7 @@ public final class LocalSearch {
         // Without deliveries to rearrange, mutations are far less likely to shrink the schedule.
         long steps = best.simulated() ? Tuning.RETIMING_STEPS : Tuning.REDUCTION_STEPS / 2;
         return attemptsWithoutGain < options.effort() * Tuning.MUTATIONS * length * length * length
-                && stepsWithoutGain < options.effort() * steps && !isOver();
+                && stepsWithoutGain < options.effort() * steps && !options.isExpensive(best) && !isOver();
     }
 
     private boolean isOver() {

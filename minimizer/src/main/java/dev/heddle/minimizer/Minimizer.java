@@ -40,20 +40,29 @@ public final class Minimizer {
     }
 
     /**
-     * Minimizes a schedule. If the time limit is reached, the result is not replayed again; the caller must verify it.
+     * Minimizes a schedule. If the time limit is reached or the result is expensive, the result is not replayed again;
+     * the caller must verify it.
      *
      * @throws UnreliableException if the schedule does not reproduce the violation every time
      * @throws UncontrolledException if the target's behavior is uncontrolled in the schedule or in the result
      */
     public Minimized run(Schedule schedule) {
         long startNanos = clock.getAsLong();
-        Execution start = reproduce(schedule);
+        return run(reproduce(schedule), startNanos);
+    }
+
+    /** Like {@link #run(Schedule)}, for an execution that has already been run. It is not replayed first. */
+    public Minimized run(Execution start) {
+        return run(start, clock.getAsLong());
+    }
+
+    private Minimized run(Execution start, long startNanos) {
         Minimized result = withExperiment(experiment -> {
             search = new LocalSearch(experiment, start, options, () -> isCancelled(startNanos));
             return search.run();
         });
         // Confirming the result starts the target twice, which takes seconds for a cluster.
-        if (ending != Ending.TIME) {
+        if (ending != Ending.TIME && !options.isExpensive(result.execution())) {
             confirm(result.execution());
         }
         return new Minimized(start, result.execution(), result.replays() + confirmations,

@@ -14,4 +14,9 @@ import java.util.Set;
 public record MinimizerOptions(int effort, Set<Move> faults, boolean afresh, long timeNanos) {
     /** The default options: standard effort, no inserted faults, no new random executions and no time limit. */
     public static final MinimizerOptions DEFAULT = new MinimizerOptions(1, Set.of(), false, Long.MAX_VALUE);
+
+    /** Returns true if an execution is worth only the replays that can shorten its schedule. */
+    public boolean isExpensive(Execution execution) {
+        return execution.simulated() && execution.length() > effort * Tuning.EXPENSIVE_STEPS;
+    }
 }

@@ -72,7 +72,8 @@ public final class Neighborhood {
                         Postpone.class::isInstance, event -> event instanceof Preempt || event instanceof Hold))
                         .map(this::removed),
                 last(List.of(fault)).flatMap(this::milder),
-                last(List.of(fault, Command.class::isInstance)).limit(1).flatMap(this::later),
+                last(List.of(fault, Command.class::isInstance)).limit(allowsLongerWaits(execution) ? 1 : 0)
+                        .flatMap(this::later),
                 movable.stream().flatMap(step -> overtaken(execution, step, ids.get(step)))
                         .limit(Tuning.MAX_REPLAY_STEPS / Tuning.START_STEPS));
         Stream<Neighbor> large = ids.stream().anyMatch(Objects::nonNull) ? defaultSchedules()
@@ -84,6 +85,14 @@ public final class Neighborhood {
             steps = 0;
             return neighbors.toList().stream();
         }).filter(this::passes).map(this::narrowed);
+    }
+
+    /**
+     * Returns true if an execution is short enough to be tried with later events or longer timeouts. Most of these
+     * variants fail and so run in full, and a delay takes two replays.
+     */
+    public static boolean allowsLongerWaits(ExecutionRecord execution) {
+        return 2L * execution.steps().size() <= Tuning.MAX_REPLAY_STEPS;
     }
 
     /** Returns true if no more neighbors are tried. Even a very long execution gets a few replays. */

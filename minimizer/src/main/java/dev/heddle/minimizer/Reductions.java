@@ -29,13 +29,22 @@ final class Reductions {
 
     /** Returns the reductions for an execution, from the largest groups to single events. */
     static List<Reduction> of(Execution execution) {
+        return of(execution, Reduction.ofWhole(Reductions::nodes), Reductions::milder);
+    }
+
+    /** Returns the reductions for an expensive execution. They keep its nodes, and the severity of its faults. */
+    static List<Reduction> essential(Execution execution) {
+        return of(execution, (current, index) -> Stream.empty(),
+                (current, index) -> current.events().get(index).faultFree() ? milder(current, index) : Stream.empty());
+    }
+
+    private static List<Reduction> of(Execution execution, Reduction fewerNodes, Reduction milderEvents) {
         List<Reduction> all = new ArrayList<>(List.of(Reduction.ofWhole(Reductions::recoveryPhase),
-                Reductions::rounds, Reductions::kind, Reduction.ofWhole(Waits::longest),
-                Reduction.ofWhole(Reductions::nodes)));
+                Reductions::rounds, Reductions::kind, Reduction.ofWhole(Waits::longest), fewerNodes));
         for (int size = execution.events().size() / 2; size > 1; size /= 2) {
             all.add(chunks(size));
         }
-        all.addAll(List.of(Reductions::single, Reductions::earlier, Reductions::milder));
+        all.addAll(List.of(Reductions::single, Reductions::earlier, milderEvents));
         return all;
     }
 

@@ -2,11 +2,11 @@ package dev.heddle.runner;
 
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.Replayer;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
@@ -17,6 +17,7 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Narrator;
 import dev.heddle.report.explanation.Replays;
@@ -149,13 +150,25 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         return invariants.stream().map(Invariant::id).toList();
     }
 
-    /** Replays a schedule strictly. Returns its steps, or null if a handler hangs. */
-    public ExecutionRecord record(Schedule schedule) {
-        return Replay.recording(schedule).run(ofSize(schedule.header().nodes()), invariants()).record();
+    /**
+     * Replays a schedule strictly, and records its steps.
+     *
+     * @throws UncontrolledException if a handler hangs
+     */
+    public Replay.Result record(Schedule schedule) {
+        Replay.Result result = Replay.recording(schedule).run(ofSize(schedule.header().nodes()), invariants());
+        if (result.record() == null) {
+            throw new UncontrolledException(((Outcome.Unsupported) result.outcome()).uncontrolled());
+        }
+        return result;
     }
 
     /** {@linkplain Narrator#tell Explains} the violation in a schedule. If that fails, the explanation says why. */
     public Explanation explanation(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
+        return narration(schedule, violation, passed).explanation();
+    }
+
+    Narrator.Narration narration(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
         Heartbeat heartbeat = new Heartbeat();
         int nodes = schedule.header().nodes();
         try {
@@ -168,7 +181,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
                 }
             }, heartbeat);
         } catch (HookError | RuntimeException failed) {
-            return Explanation.untold(violation, "a replay failed with " + failed);
+            return Narrator.Narration.untold(violation, "a replay failed with " + failed);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.harness.fuzz;
 
+import dev.heddle.harness.run.ReplayCost;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 
@@ -10,11 +11,12 @@ import dev.heddle.harness.strategy.Outcome;
  * @param outcome a violation, uncontrolled behavior of the target, or an error in the user's hooks
  * @param schedule the executed events, up to the failing step
  * @param signature the {@link FailureSignature} as a single line; empty unless the outcome is a violation
+ * @param cost the {@link ReplayCost}; 0 unless the outcome is a violation
  */
-public record FailingExecution(long execution, Outcome outcome, Schedule schedule, String signature) {
+public record FailingExecution(long execution, Outcome outcome, Schedule schedule, String signature, long cost) {
     /** Creates a failure without a failure signature. */
     public FailingExecution(long execution, Outcome outcome, Schedule schedule) {
-        this(execution, outcome, schedule, "");
+        this(execution, outcome, schedule, "", 0);
     }
 
     /** Returns a string that is identical for failures of the same kind. */

@@ -8,6 +8,7 @@ import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.run.ReplayCost;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
@@ -87,7 +88,7 @@ final class Worker {
             }
             String step = violated.liveness() ? "" : coordinator.lastStep();
             FailureSignature signature = FailureSignature.of(violated.violation(), step, schedule);
-            return new FailingExecution(current, outcome, schedule, signature.toString());
+            return new FailingExecution(current, outcome, schedule, signature.toString(), ReplayCost.of(coordinator));
         } catch (HookError unwritable) {
             return new FailingExecution(current, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
         }

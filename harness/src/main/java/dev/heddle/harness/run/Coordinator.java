@@ -46,6 +46,7 @@ public final class Coordinator implements AutoCloseable {
     private final AtomicLong heartbeat = new AtomicLong();
     private TargetSystem system;
     private long totalSteps;
+    private long steps;
     private boolean used;
     /** True if a state check was skipped because a thread was preempted. */
     private boolean unchecked;
@@ -100,7 +101,6 @@ public final class Coordinator implements AutoCloseable {
         private final StepListener listener;
         private final Predicate<Cluster> ready = target.newReadiness();
         private RecoveryPhaseStrategy strategy;
-        private long steps;
         private long stepsBeforeReady;
         private Action action;
         private Outcome outcome;
@@ -316,6 +316,11 @@ public final class Coordinator implements AutoCloseable {
         return system.diagnose(hang);
     }
 
+    /** Returns the number of steps in the last execution. */
+    long steps() {
+        return steps;
+    }
+
     public Target target() {
         return target;
     }
@@ -354,6 +359,7 @@ public final class Coordinator implements AutoCloseable {
             open();
         }
         used = true;
+        steps = 0;
         unchecked = false;
         world.reset(seed);
         monitors.begin();

@@ -1,6 +1,5 @@
 package dev.heddle.minimizer.engine;
 
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.event.At;
 import dev.heddle.harness.external.Command;
 import dev.heddle.harness.external.Settle;
@@ -11,6 +10,7 @@ import dev.heddle.harness.fuzz.Heartbeat;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.run.ReplayCost;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
@@ -26,7 +26,6 @@ import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.Matching;
 import dev.heddle.minimizer.Step;
-import dev.heddle.minimizer.Tuning;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -160,7 +159,7 @@ public final class EngineExperiment implements Experiment {
                 violated.violation(),
                 timed ? Collections.nCopies(events.size(), Step.UNRELATED) : causes.steps(world, events),
                 timed || violated.liveness() ? List.of() : causes.after(events.size()),
-                causes.size() + (world.nodes().stream().anyMatch(Node::isBlackBox) ? Tuning.SERVER_START_STEPS : 0));
+                ReplayCost.of(coordinator));
     }
 
     /** Returns the coordinator for the given number of nodes, or null if the target does not support it. */

@@ -9,6 +9,7 @@ import dev.heddle.harness.log.LogLine;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
@@ -52,6 +53,14 @@ public final class Narrator {
     private final AnnotatedExecution execution;
     private final Sentences failing;
 
+    /** An explanation with the steps and the outcome of its execution. Both are null if nothing was explained. */
+    public record Narration(Explanation explanation, ExecutionRecord steps, Outcome outcome) {
+        /** Returns the narration of a violation that could not be explained. */
+        public static Narration untold(Violation violation, String reason) {
+            return new Narration(Explanation.untold(violation, reason), null, null);
+        }
+    }
+
     private Narrator(Replays replays, Schedule schedule, Outcome.Violated end, AnnotatedExecution execution) {
         this.replays = replays;
         this.schedule = schedule;
@@ -67,21 +76,22 @@ public final class Narrator {
      * @param withoutBugs replays the target without its seeded bugs; null if it has none
      * @param passed the candidates that passed while the schedule was minimized, if it was
      */
-    public static Explanation tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation,
+    public static Narration tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation,
             Map<Schedule, Long> passed) {
         try {
             AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
             Outcome outcome = replays.run(schedule, execution);
             if (execution.size() == AnnotatedExecution.MAX_STEPS) {
-                return Explanation.untold(violation, "the execution has over " + Quantity.of(execution.size(), "step"));
+                return Narration.untold(violation, "the execution has over " + Quantity.of(execution.size(), "step"));
             }
             return outcome instanceof Outcome.Violated end && end.violation().sameSignature(violation)
-                    ? new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed)
-                    : Explanation.untold(violation, "the violation does not occur when step recording is enabled");
+                    ? new Narration(new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed),
+                            execution.record(), end)
+                    : Narration.untold(violation, "the violation does not occur when step recording is enabled");
         } catch (CancellationException cutShort) {
-            return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
+            return Narration.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
         } catch (RuntimeException | VirtualMachineError failed) {
-            return Explanation.untold(violation, "the analysis failed with " + failed);
+            return Narration.untold(violation, "the analysis failed with " + failed);
         }
     }
 
@@ -129,7 +139,9 @@ public final class Narrator {
         relevance.addLandmarks(pass.map(found -> texts(found.passing())).orElse(Set.of()));
 
         Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
-        decisiveSetting(relevance.choose(Explanation.MAX_LINES)).ifPresent(ending::add);
+        if (Neighborhood.allowsLongerWaits(execution.record())) {
+            decisiveSetting(relevance.choose(Explanation.MAX_LINES)).ifPresent(ending::add);
+        }
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
                 .orElse("No similar passing execution was found"
                         + (neighborhood.isExhausted() ? " (search limit reached)." : ".")));

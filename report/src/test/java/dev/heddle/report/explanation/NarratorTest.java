@@ -65,7 +65,7 @@ class NarratorTest {
                 Replayer right = new Replayer(withoutBug, withoutBug.invariants(), schedule.header())) {
             Outcome outcome = own.strict(schedule, StepListener.NONE).outcome();
             return Narrator.tell(replays(own), replays(right), schedule,
-                    assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation(), Map.of());
+                    assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation(), Map.of()).explanation();
         }
     }
 
@@ -202,7 +202,7 @@ class NarratorTest {
         Schedule schedule = schedule(target, BOOT + commands("add 1"));
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
             Explanation explanation = Narrator.tell(replays(replayer), null, schedule,
-                    Violation.of("limit", List.of("n1"), "too much"), Map.of());
+                    Violation.of("limit", List.of("n1"), "too much"), Map.of()).explanation();
             assertTells(explanation, "No explanation was found");
             assertEquals(List.of(), explanation.told());
         }
@@ -220,7 +220,7 @@ class NarratorTest {
             return Narrator.tell((variant, listener) -> {
                 Outcome outcome = replayer.lenient(variant, listener).outcome();
                 return variant.events().contains(Faults.VOCABULARY.parse(culprit)) ? end : outcome;
-            }, null, schedule, end.violation(), Map.of());
+            }, null, schedule, end.violation(), Map.of()).explanation();
         }
     }
 

@@ -4,13 +4,15 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.TraceFormatter;
+import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
-import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.Recordings;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.save.RunFiles;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -18,7 +20,7 @@ import java.util.concurrent.Callable;
 /**
  * The explanations, traces and report pages of a scenario's schedules. Work on them is abandoned if the run is stopped.
  */
-public record Explainer(RunContext context, ResolvedTarget target, RunFiles files) {
+public record Explainer(RunContext context, Recordings recordings, RunFiles files) {
     /** The file name of the primary failure's page. */
     public static final String PAGE = "report.html";
 
@@ -36,7 +38,7 @@ public record Explainer(RunContext context, ResolvedTarget target, RunFiles file
 
     /** Explains a violation, and notifies the listener immediately. */
     public Explanation explain(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
-        Explanation explanation = context.unlessStopped(() -> target.explanation(schedule, violation, passed))
+        Explanation explanation = context.unlessStopped(() -> recordings.explain(schedule, violation, passed))
                 .orElse(interrupted(violation));
         context.listener().explained(explanation);
         return explanation;
@@ -44,7 +46,7 @@ public record Explainer(RunContext context, ResolvedTarget target, RunFiles file
 
     /** Saves all steps of a schedule as text, below its explanation. */
     public void saveTrace(String name, Schedule schedule, Explanation explanation) {
-        save(name, () -> TraceFormatter.text(schedule.header(), explanation.lines(), target.record(schedule)));
+        save(name, () -> TraceFormatter.text(schedule.header(), explanation.lines(), recordings.of(schedule).steps()));
     }
 
     /**
@@ -57,11 +59,15 @@ public record Explainer(RunContext context, ResolvedTarget target, RunFiles file
         context.listener().begins("writing " + name);
         Shown first = schedules.get(0);
         return save(name, () -> {
-            List<RecordedExecution> executions = schedules.stream()
-                    .map(one -> RecordedReplay.of(one.name, one.schedule, target,
-                            one == first ? explanation : Explanation.NONE))
-                    .filter(replay -> replay.result().outcome() instanceof Outcome.Violated)
-                    .map(RecordedReplay::execution).toList();
+            List<RecordedExecution> executions = new ArrayList<>();
+            for (Shown one : schedules) {
+                Recordings.Entry replay = recordings.of(one.schedule);
+                if (replay.outcome() instanceof Outcome.Violated) {
+                    executions.add(RecordedExecution.of(one.name,
+                            new SpaceTime(one.schedule, replay.steps(), replay.outcome()),
+                            one == first ? explanation : Explanation.NONE, recordings.target()::sourceOf));
+                }
+            }
             String command = context.verifier().command(first.file);
             return executions.isEmpty() ? null : new ReportPage(executions, command, summary).html();
         });

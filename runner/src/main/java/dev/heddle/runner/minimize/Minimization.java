@@ -19,6 +19,7 @@ import dev.heddle.minimizer.UnreliableException;
 import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.report.explanation.Explanation;
+import dev.heddle.runner.Recordings;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.Verification;
@@ -33,9 +34,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /** Minimizes schedules and saves the results, including the best schedule so far. */
-public record Minimization(RunContext context, ResolvedTarget target, RunFiles files, Terms terms) {
+public record Minimization(RunContext context, Recordings recordings, RunFiles files, Terms terms) {
     /**
      * The settings of a minimization.
      *
@@ -52,10 +54,20 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
      * @param number the 0-based index of the failure in its run
      */
     public MinimizedFailure run(Schedule schedule, ScheduleOrigin origin, int number) {
+        return run(schedule, origin, number, minimizer -> minimizer.run(schedule));
+    }
+
+    /** Minimizes an execution of the search, without replaying it first. */
+    public MinimizedFailure run(Execution found, int number) {
+        return run(found.schedule(), ScheduleOrigin.FOUND, number, minimizer -> minimizer.run(found));
+    }
+
+    private MinimizedFailure run(
+            Schedule schedule, ScheduleOrigin origin, int number, Function<Minimizer, Minimized> task) {
         context.listener().begins("minimizing");
         ProgressListener progress = new ProgressListener(schedule, origin, RunFiles.name("minimized", number, ""));
         try {
-            return saved(progress, minimized(schedule, progress));
+            return saved(progress, minimized(schedule, progress, task));
         } catch (UnreliableException e) {
             int exit = e.absent() ? ExitCode.NOT_REPRODUCED : ExitCode.DIVERGED;
             return MinimizedFailure.refused(new Refusal(exit, e.getMessage(), null), null);
@@ -66,12 +78,12 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         }
     }
 
-    private Minimized minimized(Schedule schedule, ProgressListener progress) {
+    private Minimized minimized(Schedule schedule, ProgressListener progress, Function<Minimizer, Minimized> task) {
         Minimizer minimizer =
                 new Minimizer(() -> experiment(schedule, progress.experiments), terms.options(), progress);
         context.control().onStop(minimizer::stop);
         try {
-            Minimized minimized = minimizer.run(schedule);
+            Minimized minimized = task.apply(minimizer);
             progress.best = minimized.execution();
             return minimized;
         } catch (UncontrolledException e) {
@@ -81,6 +93,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
     }
 
     private Experiment experiment(Schedule schedule, List<EngineExperiment> all) {
+        ResolvedTarget target = recordings.target();
         EngineExperiment experiment = new EngineExperiment(target.ofAnySizeForWorker(),
                 Set.copyOf(target.invariants()), RunOptions.of(target.header()), terms.fresh())
                 .keepingReceiversOf(schedule, target.target().workload());
@@ -93,7 +106,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         Path file = files.saveSchedule(progress.name + ".schedule", progress.text(smallest));
         context.listener().begins("explaining " + progress.name + ".schedule");
         // The result is explained before it is verified, because the user is waiting, and a fresh JVM takes seconds.
-        Explainer explainer = new Explainer(context, target, files);
+        Explainer explainer = new Explainer(context, recordings, files);
         Explanation explanation = explainer.explain(smallest.schedule(), smallest.violation(), minimized.passed());
         explainer.saveTrace(progress.name + ".trace", smallest.schedule(), explanation);
         List<MinimizedFailure.Other> others = new ArrayList<>();
@@ -103,7 +116,7 @@ public record Minimization(RunContext context, ResolvedTarget target, RunFiles f
         if (file == null || context.control().stopRequested()) {
             return new MinimizedFailure(minimized, file, explanation, others, Verification.NONE, null);
         }
-        ReplayCheck.Verified verified = new ReplayCheck(context, target, files)
+        ReplayCheck.Verified verified = new ReplayCheck(context, recordings, files)
                 .verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule");
         return new MinimizedFailure(minimized, verified.file(), explanation, others, verified.result(), null);
     }

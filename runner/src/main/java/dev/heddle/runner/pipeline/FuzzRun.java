@@ -40,7 +40,10 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         }
     }
 
-    /** @param verified receives each failure once it has been saved and verified, before it is minimized */
+    /**
+     * @param verified receives each failure before it is minimized. An expensive failure has not been verified by then,
+     *     and is passed again if its verification fails.
+     */
     public FuzzResult run(Consumer<ScenarioFailure> verified) {
         target.source().remark().ifPresent(context.listener()::note);
         ScenarioSearch.Result search = new ScenarioSearch(context, target, files, plan.distribution)
@@ -48,6 +51,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         List<ScenarioFailure> failures = new ArrayList<>();
         search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
         new Pipeline(context.control()::stopRequested, context.listener()::note).run(failures, verified);
+        failures.stream().filter(ScenarioFailure::failedDeferredVerification).forEach(verified);
         boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
         SearchEvidence.Completeness completeness = new SearchEvidence.Completeness(
                 plan.distribution.isShard(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());

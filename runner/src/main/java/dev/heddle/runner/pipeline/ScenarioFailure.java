@@ -7,7 +7,9 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.minimizer.Execution;
 import dev.heddle.report.explanation.Explanation;
+import dev.heddle.runner.Recordings;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
 import dev.heddle.runner.minimize.Minimization;
@@ -29,7 +31,10 @@ public final class ScenarioFailure implements Counterexample {
     private final FailingExecution failing;
     /** All failures in the run, used to number this one. */
     private final List<ScenarioFailure> all;
+    private final Recordings recordings;
     private final Explainer explainer;
+    /** True if the execution is expensive. Its own schedule is then replayed only if the minimized one is unusable. */
+    private boolean deferred;
     private Path schedule;
     private Verification verification = Verification.NONE;
     private MinimizedFailure minimized;
@@ -41,13 +46,19 @@ public final class ScenarioFailure implements Counterexample {
         this.all = all;
         failing = saved.failing();
         schedule = saved.schedule();
-        explainer = new Explainer(run.context(), run.target(), run.files());
+        recordings = new Recordings(run.target());
+        explainer = new Explainer(run.context(), recordings, run.files());
     }
 
     @Override
     public boolean verify() {
-        if (replayable()) {
-            ReplayCheck.Verified verified = new ReplayCheck(run.context(), run.target(), run.files())
+        deferred = minimizable() && run.plan().minimizing().options().isExpensive(execution());
+        return verify(replayable() && !deferred);
+    }
+
+    private boolean verify(boolean replays) {
+        if (replays) {
+            ReplayCheck.Verified verified = new ReplayCheck(run.context(), recordings, run.files())
                     .verify(schedule, failing.schedule(),
                             RunFiles.name("unrepeatable", all.indexOf(this), ".schedule"));
             schedule = verified.file();
@@ -59,15 +70,34 @@ public final class ScenarioFailure implements Counterexample {
 
     @Override
     public void minimize() {
-        if (replayable() && run.plan().minimizing() != null) {
-            minimized = new Minimization(run.context(), run.target(), run.files(), run.plan().minimizing())
-                    .run(failing.schedule(), ScheduleOrigin.FOUND, all.indexOf(this));
+        if (!minimizable()) {
+            return;
         }
+        Minimization minimization = new Minimization(run.context(), recordings, run.files(), run.plan().minimizing());
+        try {
+            minimized = deferred ? minimization.run(execution(), all.indexOf(this))
+                    : minimization.run(failing.schedule(), ScheduleOrigin.FOUND, all.indexOf(this));
+        } finally {
+            verify(deferred && !shortened());
+        }
+    }
+
+    private boolean minimizable() {
+        return replayable() && run.plan().minimizing() != null;
+    }
+
+    private Execution execution() {
+        return Execution.of(run.target().target().nodes(), failing.schedule(), violation(), failing.cost());
+    }
+
+    /** Returns true if verification failed after the failure had been reported. */
+    boolean failedDeferredVerification() {
+        return deferred && verification.failed();
     }
 
     @Override
     public void explain() {
-        if (!shortened()) {
+        if (!shortened() && !verification.failed()) {
             explanation = explainer.explain(failing.schedule(), violation(), Map.of());
         }
     }
@@ -77,9 +107,10 @@ public final class ScenarioFailure implements Counterexample {
         if (replayable()) {
             boolean primary = FuzzResult.primary(all).orElseThrow() == this;
             Explainer.Shown found = new Explainer.Shown("found", failing.schedule(), schedule);
+            List<Explainer.Shown> shown = !shortened() ? List.of(found)
+                    : deferred ? List.of(minimized.shown()) : List.of(minimized.shown(), found);
             page = explainer.savePage(primary ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
-                    shortened() ? List.of(minimized.shown(), found) : List.of(found), explanation(),
-                    run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
+                    shown, explanation(), run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
         }
     }
 

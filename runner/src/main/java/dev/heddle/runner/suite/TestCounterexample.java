@@ -163,7 +163,7 @@ final class TestCounterexample implements Counterexample {
                     + " on hash iteration order.");
         }
         explanation = Narrator.tell(replays, null, interleaving.schedule(test),
-                failing.failures().get(test).violation(), replays.passed());
+                failing.failures().get(test).violation(), replays.passed()).explanation();
         failing.failedBefore(test).ifPresent(
                 first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
     }

@@ -14,11 +14,9 @@ import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.LocalSearch;
 import dev.heddle.minimizer.Minimized;
-import dev.heddle.minimizer.Step;
 import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.explanation.Replays;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -83,9 +81,8 @@ final class TestReplays implements Experiment, Replays {
         hasPassed |= trial.passed(test);
         passingSteps = trial.passed(test) ? trial.steps() : 0;
         Schedule schedule = trial.interleaving().schedule(test);
-        return !trial.failed(test) ? null : new Execution(List.of(TestProgram.NODE), schedule,
-                trial.failures().get(test).violation(), Collections.nCopies(schedule.events().size(), Step.UNRELATED),
-                List.of(), trial.steps());
+        return !trial.failed(test) ? null : Execution.of(List.of(TestProgram.NODE), schedule,
+                trial.failures().get(test).violation(), trial.steps());
     }
 
     @Override

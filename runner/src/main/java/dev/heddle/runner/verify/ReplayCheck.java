@@ -1,7 +1,7 @@
 package dev.heddle.runner.verify;
 
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.Recordings;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.save.RunFiles;
@@ -9,10 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A verifier for a scenario's saved schedules. */
-public record ReplayCheck(RunContext context, ResolvedTarget target, RunFiles files) {
+public record ReplayCheck(RunContext context, Recordings recordings, RunFiles files) {
     /** Verifies a saved schedule. Renames the file and its hashes if the replay does not reproduce the violation. */
     public Verified verify(Path file, Schedule schedule, String nameIfFailed) {
         context.listener().begins("replaying " + file.getFileName());
+        boolean annotated = schedule.header().timing().simulated() && recordings.isAnnotated(schedule);
         if (schedule.header().timing().simulated()) {
             saveHashes(file, schedule);
         }
@@ -20,6 +21,10 @@ public record ReplayCheck(RunContext context, ResolvedTarget target, RunFiles fi
                 context.control().stopRequested() ? Verification.NONE : context.verifier().verify(file, schedule);
         if (!result.failed() || context.control().stopRequested()) {
             return new Verified(file, result.failed() ? Verification.NONE : result);
+        } else if (annotated && result.status() == Verification.Status.DIVERGED) {
+            // Taking notes calls the application's code, such as toString, which may have changed the hashes.
+            recordings.discard(schedule);
+            return verify(file, schedule, nameIfFailed);
         }
         Path renamed = files.rename(file, nameIfFailed);
         if (Files.exists(SecondHashes.beside(file))) {
@@ -31,7 +36,7 @@ public record ReplayCheck(RunContext context, ResolvedTarget target, RunFiles fi
 
     private void saveHashes(Path file, Schedule schedule) {
         files.saveOptional(SecondHashes.beside(file).getFileName().toString(), () -> context
-                .unlessStopped(() -> target.record(schedule)).map(steps -> SecondHashes.of(schedule, steps)));
+                .unlessStopped(() -> SecondHashes.of(schedule, recordings.of(schedule).steps())));
     }
 
     /** A saved schedule with the result of its replay. */

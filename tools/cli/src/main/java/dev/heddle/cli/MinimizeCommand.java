@@ -11,6 +11,7 @@ import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.Tuning;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.report.json.Json;
+import dev.heddle.runner.Recordings;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;
@@ -59,10 +60,11 @@ final class MinimizeCommand extends Subcommand {
                     settings().limit(Settings.TIME));
             Minimization.Terms terms = new Minimization.Terms(FreshExecutions.BY_DEFAULT, options);
             Header header = schedule.header().withNodes(resolved.header().nodes());
-            MinimizedFailure result = new Minimization(context, resolved, files, terms)
+            Recordings recordings = new Recordings(resolved);
+            MinimizedFailure result = new Minimization(context, recordings, files, terms)
                     .run(new Schedule(header, schedule.events()), source.origin(), 0);
             Explainer.Shown found = new Explainer.Shown("found", schedule, Path.of(file));
-            Path page = !result.replayable() ? null : new Explainer(context, resolved, files)
+            Path page = !result.replayable() ? null : new Explainer(context, recordings, files)
                     .savePage(Explainer.PAGE, List.of(result.shown(), found), result.explanation(), null);
             return report(result, page, context.verifier());
         } catch (UsageException e) {

@@ -73,7 +73,7 @@ abstract sealed class RenderCommand extends Subcommand {
         String name = Path.of(file).getFileName().toString().replaceFirst("\\.schedule$", "");
         try (ResolvedTarget target = environment().open(source.schedule().header(), classPath)) {
             status().begins("replaying " + name);
-            return source.followed(() -> RecordedReplay.of(name, source.schedule(), target, null));
+            return source.followed(() -> RecordedReplay.of(name, source.schedule(), target));
         } catch (UsageException e) {
             throw e.about(file);
         }

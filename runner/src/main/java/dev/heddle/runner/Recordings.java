@@ -1,0 +1,80 @@
+package dev.heddle.runner;
+
+import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.report.explanation.Explanation;
+import dev.heddle.report.explanation.Narrator;
+import java.lang.ref.SoftReference;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A cache of recorded replays, so that a schedule's explanation, hashes, trace and report page share one replay. */
+public final class Recordings {
+    private final ResolvedTarget target;
+    /** The references are soft, because a run may have more failures than there is memory for their steps. */
+    private final Map<Schedule, SoftReference<Entry>> entries = new ConcurrentHashMap<>();
+
+    /**
+     * A recorded replay.
+     *
+     * @param annotated true if the replay also took notes for an explanation
+     */
+    public record Entry(ExecutionRecord steps, Outcome outcome, boolean annotated) {}
+
+    public Recordings(ResolvedTarget target) {
+        this.target = target;
+    }
+
+    public ResolvedTarget target() {
+        return target;
+    }
+
+    /**
+     * Returns the recording of a schedule, and replays the schedule if there is none.
+     *
+     * @throws UncontrolledException if a handler hangs
+     */
+    public Entry of(Schedule schedule) {
+        Entry entry = cached(schedule);
+        if (entry == null) {
+            Replay.Result result = target.record(schedule);
+            entry = new Entry(result.record(), result.outcome(), false);
+            entries.put(key(schedule), new SoftReference<>(entry));
+        }
+        return entry;
+    }
+
+    /** Explains a violation, and keeps the steps that were recorded for the explanation. */
+    public Explanation explain(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
+        Narrator.Narration narration = target.narration(schedule, violation, passed);
+        // In asynchronous time, the narrator's replay continues after the schedule has ended.
+        if (narration.steps() != null && schedule.header().timing().simulated()) {
+            entries.putIfAbsent(key(schedule),
+                    new SoftReference<>(new Entry(narration.steps(), narration.outcome(), true)));
+        }
+        return narration.explanation();
+    }
+
+    /** Returns true if a schedule's recording was made for its explanation. */
+    public boolean isAnnotated(Schedule schedule) {
+        Entry entry = cached(schedule);
+        return entry != null && entry.annotated;
+    }
+
+    /** Discards the recording of a schedule. */
+    public void discard(Schedule schedule) {
+        entries.remove(key(schedule));
+    }
+
+    private Entry cached(Schedule schedule) {
+        SoftReference<Entry> reference = entries.get(key(schedule));
+        return reference == null ? null : reference.get();
+    }
+
+    private static Schedule key(Schedule schedule) {
+        return new Schedule(schedule.header().withViolation(""), schedule.events());
+    }
+}
