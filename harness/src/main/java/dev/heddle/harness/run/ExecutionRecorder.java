@@ -7,7 +7,6 @@ import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.run.ExecutionRecord.Message;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 
 /** A listener that records one execution, including the application's log. */
@@ -15,9 +14,11 @@ public final class ExecutionRecorder implements StepListener {
     private final StepRecorder recorder = new StepRecorder();
     private final List<StepRecord> steps = new ArrayList<>();
     private final List<Message> messages = new ArrayList<>();
-    /** The indexes of the messages that are still pending. */
-    private final List<Integer> pending = new ArrayList<>();
+    /** The messages that are still pending. */
+    private final List<Sent> pending = new ArrayList<>();
     private List<String> nodes = List.of();
+
+    private record Sent(Pending item, int index) {}
 
     @Override
     public void stepped(Action action, World world) {
@@ -26,15 +27,14 @@ public final class ExecutionRecorder implements StepListener {
         steps.add(step);
         List<Pending> created = world.history().created();
         for (Handover sent : step.output().sent()) {
-            pending.add(messages.size());
+            pending.add(new Sent(created.get(messages.size()), messages.size()));
             messages.add(new Message(sent, steps.size(), 0, created.get(messages.size()).isInternal()));
         }
-        for (Iterator<Integer> rest = pending.iterator(); rest.hasNext();) {
-            int index = rest.next();
-            if (!world.isPending(created.get(index))) {
+        for (int i = pending.size() - 1; i >= 0; i--) {
+            if (!world.isPending(pending.get(i).item)) {
+                int index = pending.remove(i).index;
                 Message message = messages.get(index);
                 messages.set(index, new Message(message.delivery(), message.sent(), steps.size(), message.internal()));
-                rest.remove();
             }
         }
     }

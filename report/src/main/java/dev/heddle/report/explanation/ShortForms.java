@@ -18,6 +18,11 @@ public final class ShortForms {
     /** Matches the part of a name that only identifies a node's internal machinery. */
     private static final Pattern MACHINERY =
             Pattern.compile("/(tcp-\\d|IO-TCP|Materializers/|StreamSupervisor-|kafka-\\S*thread|\\S*io\\.pinned).*");
+    /** Matches the name of a dispatcher's thread. The group omits the actor system and the configuration path. */
+    private static final Pattern DISPATCHER = Pattern.compile("(?<![^/])[^/]*\\.([\\w-]*dispatcher-\\d+)$");
+    private static final Pattern UNIQUE_ADDRESS = Pattern.compile("UniqueAddress\\(([^,]+),-?\\d+\\)");
+    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+    private static final String IN_TEST = TestProgram.NODE + "/";
 
     private ShortForms() {}
 
@@ -28,10 +33,17 @@ public final class ShortForms {
 
     /** Returns the name that explanations use for an actor or thread in a schedule. */
     public static String name(String owner) {
-        return TestProgram.isTestThread(owner) ? "the test" : MACHINERY.matcher(owner).replaceFirst("")
-                .replaceFirst("^" + TestProgram.NODE + "/user$", "the guardian")
-                .replaceFirst("^" + TestProgram.NODE + "/", "")
-                .replaceFirst("(.*)/~flow.*", "a stream of $1").replaceFirst("[^/]*\\.([\\w-]*dispatcher-\\d+)$", "$1");
+        if (TestProgram.isTestThread(owner)) {
+            return "the test";
+        }
+        String name = MACHINERY.matcher(owner).replaceFirst("");
+        if (name.equals(IN_TEST + "user")) {
+            return "the guardian";
+        }
+        name = name.startsWith(IN_TEST) ? name.substring(IN_TEST.length()) : name;
+        int flow = name.lastIndexOf("/~flow");
+        name = flow < 0 ? name : "a stream of " + name.substring(0, flow);
+        return name.contains("dispatcher-") ? DISPATCHER.matcher(name).replaceFirst("$1") : name;
     }
 
     /** Returns the text of a message, or only its kind if the text is long. The receiver's step shows the full text. */
@@ -50,7 +62,8 @@ public final class ShortForms {
 
     /** Returns a string on one line, with packages removed and addresses replaced by node names. */
     static String plain(String text) {
-        return ADDRESS.matcher(QUALIFIER.matcher(text).replaceAll("")).replaceAll("$1")
-                .replaceAll("UniqueAddress\\(([^,]+),-?\\d+\\)", "$1").replaceAll("\\s+", " ");
+        String plain = QUALIFIER.matcher(text).replaceAll("");
+        plain = plain.contains("://") ? ADDRESS.matcher(plain).replaceAll("$1") : plain;
+        return WHITESPACE.matcher(UNIQUE_ADDRESS.matcher(plain).replaceAll("$1")).replaceAll(" ");
     }
 }
