@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.event.At;
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +69,23 @@ class MinimizerLimitsTest {
 
         assertTrue(result.oneMinimal());
         assertTrue(result.replays() < 200, result.replays() + " replays");
+    }
+
+    @Test
+    void anExpensiveExecutionIsOnlyReducedUnlessTheEffortIsHigh() {
+        Schedule schedule = new Schedule(Header.of("fake", 3, 7).withTiming(Timing.SIMULATED),
+                Stream.of("at 1.234s command c2 -> n2 x", "at 2.345s pause n3 1.7s", "at 3.456s settle 9s")
+                        .map(Faults.VOCABULARY::parse).toList());
+        Function<Integer, Minimized> withEffort = effort -> new Minimizer(
+                () -> new Costly(new Fake(left -> left.size() == 3 ? WANTED : null), 70_000),
+                new MinimizerOptions(effort, Set.of(), true, NO_TIME_LIMIT), MinimizerListener.NONE)
+                .run(Execution.of(List.of("n1", "n2", "n3"), schedule, WANTED, 70_000));
+
+        Minimized result = withEffort.apply(1);
+
+        assertEquals(3, result.replays());
+        assertTrue(result.oneMinimal());
+        assertEquals(2, withEffort.apply(Tuning.THOROUGH_EFFORT).execution().nodes().size());
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
@@ -17,6 +18,7 @@ import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.minimizer.engine.Relay;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,6 +76,18 @@ class NeighborhoodTest {
         assertEquals(4, replayed.size());
         Map<Schedule, Long> known = replayed.stream().collect(Collectors.toMap(Neighbor::schedule, any -> 200_000L));
         assertEquals(replayed, passing(new Neighborhood(failing, known, inflated)));
+    }
+
+    @Test
+    void aVeryLongExecutionIsNotTriedWithDelays() {
+        Neighborhood neighborhood =
+                new Neighborhood(timed("at 1s crash n1", "at 2s settle 1s"), Map.of(), (other, any) -> true);
+        StepRecord step = new StepRecord(Fake.command(1), 0, false, null, null, List.of());
+        ExecutionRecord execution = new ExecutionRecord(List.of(), Collections.nCopies(70_000, step), List.of());
+
+        assertEquals(Change.LATER, passing(neighborhood).get(0).change());
+        assertEquals(List.of(Change.REMOVED),
+                neighborhood.passing(execution, List.of(), List.of()).map(Neighbor::change).toList());
     }
 
     @Test

@@ -10,7 +10,9 @@ import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,35 @@ class FuzzFailuresTest {
         assertTrue(forPeople.out().contains("possible causes"), forPeople.out());
         assertTrue(forPeople.out().contains("-2/unrepeatable.schedule: diverged"), forPeople.out());
         assertFalse(forPeople.out().contains("found.schedule"), forPeople.out());
+    }
+
+    private CliRun fuzzExpensive(String bug, String... more) {
+        return fuzz(Stream.concat(Stream.of(more), Stream.of("--bug", bug, "--bug", ToyTargets.EXPENSIVE, "--timing",
+                "simulated", "--commands", "0", "--max-deliveries", "10000", "--seed", "1", "--jobs", "1"))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void anExpensiveFailureIsRecordedOnceAndVerifiedOnce() {
+        ToyTargets.EXPENSIVE_RUNS.set(0);
+        Map<?, ?> json = fuzzExpensive(ToyTargets.GREEDY, "--json").json();
+        Map<?, ?> minimized = (Map<?, ?>) json.get("minimized");
+        assertNull(((Map<?, ?>) json.get("found")).get("verified"));
+        assertEquals(true, minimized.get("verified"));
+        assertEquals((long) json.get("executions") + (long) minimized.get("replays") + 2,
+                ToyTargets.EXPENSIVE_RUNS.get(), json::toString);
+        for (String file : List.of("minimized.hashes", "minimized.trace", "report.html")) {
+            assertTrue(Files.exists(Path.of((String) minimized.get("schedule")).resolveSibling(file)), file);
+        }
+    }
+
+    @Test
+    void anExpensiveFailureThatDoesNotReplayIsReportedAsSuch() {
+        CliRun run = fuzzExpensive(ToyTargets.FLAKY);
+        assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
+        assertTrue(run.out().contains("\nminimized to "), run.out());
+        assertTrue(run.out().contains("DOES NOT REPRODUCE: a strict replay in a fresh JVM diverged"), run.out());
+        assertTrue(run.out().endsWith("unrepeatable.schedule\n"), run.out());
     }
 
     /** A stub main class that the fresh JVM runs instead of a replay. */

@@ -47,6 +47,10 @@ final class ToyTargets implements TargetFactory {
     static final String ODD_ONE_OUT = "odd-one-out";
     static final String NAMELESS = "nameless";
     static final String SLUGGISH = "sluggish";
+    static final String EXPENSIVE = "expensive";
+
+    /** The number of executions that have started with the bug {@link #EXPENSIVE}. */
+    static final AtomicLong EXPENSIVE_RUNS = new AtomicLong();
 
     private static final AtomicLong SYSTEMS = new AtomicLong();
     private static final AtomicLong SLOWED = new AtomicLong();
@@ -73,6 +77,7 @@ final class ToyTargets implements TargetFactory {
                 new Bug(TIRED, "four greetings are too many for a node"),
                 new Bug(NAMELESS, "as tired-47, and the invariant's text contains an identity hash"),
                 new Bug(SLUGGISH, "a handler takes too long in replays, as on a loaded machine"),
+                new Bug(EXPENSIVE, "the last node is a server, and takes thousands of steps to start"),
                 new Bug(STUBBORN, "greedy, and cannot be opened where schedules are made small"),
                 new Bug(ODD_ONE_OUT, "greedy, and without it the system cannot be opened",
                         new TreeMap<>(Map.of("only", "")), List.of()));
@@ -208,11 +213,28 @@ final class ToyTargets implements TargetFactory {
             this.world = world;
             this.bugs = bugs;
             greeted = new int[size];
+            if (bugs.contains(EXPENSIVE)) {
+                world.nodes().get(size - 1).markAsServer();
+            }
         }
 
         @Override
         public void start(Node node) {
             greeted[node.index()] = 0;
+            if (bugs.contains(EXPENSIVE) && node.isServer()) {
+                EXPENSIVE_RUNS.incrementAndGet();
+                warmUp(node, 4_100);
+            } else if (!bugs.contains(EXPENSIVE)) {
+                greetOthers(node);
+            }
+        }
+
+        private void warmUp(Node node, int steps) {
+            world.port().send(new Words(node.endpoint(), node.endpoint(), "warm up",
+                    steps == 0 ? () -> greetOthers(node) : () -> warmUp(node, steps - 1)));
+        }
+
+        private void greetOthers(Node node) {
             for (Node other : world.nodes()) {
                 if (other != node && other.up()) {
                     greet(node.endpoint(), other.endpoint());
