@@ -66,14 +66,15 @@ public final class Neighborhood {
     public Stream<Neighbor> passing(ExecutionRecord execution, List<Integer> movable, List<StepId> ids) {
         Predicate<Event> fault = event -> EventShape.external(event) && !event.faultFree() && !event.last()
                 && events.stream().map(At::plain).noneMatch(event::ends) && !(event instanceof Boot);
+        // A delay takes two replays, and most delays fail and therefore run in full.
+        boolean delaysFit = 2L * execution.steps().size() <= Tuning.MAX_REPLAY_STEPS;
         Stream<Stream<Neighbor>> small = Stream.of(
                 last(List.of(SpuriousWakeup.class::isInstance,
                         event -> event instanceof Preempt preempt && preempt.location().contains(":"),
                         Postpone.class::isInstance, event -> event instanceof Preempt || event instanceof Hold))
                         .map(this::removed),
                 last(List.of(fault)).flatMap(this::milder),
-                last(List.of(fault, Command.class::isInstance)).limit(allowsLongerWaits(execution) ? 1 : 0)
-                        .flatMap(this::later),
+                last(List.of(fault, Command.class::isInstance)).limit(delaysFit ? 1 : 0).flatMap(this::later),
                 movable.stream().flatMap(step -> overtaken(execution, step, ids.get(step)))
                         .limit(Tuning.MAX_REPLAY_STEPS / Tuning.START_STEPS));
         Stream<Neighbor> large = ids.stream().anyMatch(Objects::nonNull) ? defaultSchedules()
@@ -85,14 +86,6 @@ public final class Neighborhood {
             steps = 0;
             return neighbors.toList().stream();
         }).filter(this::passes).map(this::narrowed);
-    }
-
-    /**
-     * Returns true if an execution is short enough to be tried with later events or longer timeouts. Most of these
-     * variants fail and so run in full, and a delay takes two replays.
-     */
-    public static boolean allowsLongerWaits(ExecutionRecord execution) {
-        return 2L * execution.steps().size() <= Tuning.MAX_REPLAY_STEPS;
     }
 
     /** Returns true if no more neighbors are tried. Even a very long execution gets a few replays. */

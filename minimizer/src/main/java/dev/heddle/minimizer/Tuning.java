@@ -8,8 +8,8 @@ public final class Tuning {
     static final long START_STEPS = 1_500;
     /** In simulated time, an execution that costs more steps than this is expensive: a replay takes seconds. */
     static final long EXPENSIVE_STEPS = 64_000;
-    /** The maximum cost charged for one replay, and the step limit of a {@link Neighborhood}. */
-    static final long MAX_REPLAY_STEPS = 100_000;
+    /** The maximum cost of one replay, and the step limit of a {@link Neighborhood} and of testing settings. */
+    public static final long MAX_REPLAY_STEPS = 100_000;
     /** Minimization ends after this many steps without improvement. Mutation may use half of this budget. */
     static final long REDUCTION_STEPS = 2_000_000;
     /** In simulated time, mutation ends after this many steps without improvement. */

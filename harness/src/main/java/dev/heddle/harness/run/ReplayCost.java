@@ -1,6 +1,7 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.World;
 
 /** An estimate of the work of replaying an execution. It is measured in steps, so it is the same on every machine. */
 public final class ReplayCost {
@@ -11,7 +12,11 @@ public final class ReplayCost {
 
     /** Returns the cost of a coordinator's last execution. */
     public static long of(Coordinator coordinator) {
-        boolean servers = coordinator.world().nodes().stream().anyMatch(Node::isBlackBox);
-        return coordinator.steps() + (servers ? SERVER_START_STEPS : 0);
+        return coordinator.steps() + ofServers(coordinator.world());
+    }
+
+    /** Returns the cost of starting a world's servers, or 0 if it has none. */
+    public static long ofServers(World world) {
+        return world.nodes().stream().anyMatch(Node::isBlackBox) ? SERVER_START_STEPS : 0;
     }
 }

@@ -27,6 +27,7 @@ import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.NodeChange;
+import dev.heddle.harness.run.ReplayCost;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.ApplicationCode;
@@ -71,6 +72,7 @@ final class AnnotatedExecution implements StepListener {
     private final BitSet ofServices = new BitSet();
     private final BitSet toServices = new BitSet();
     private int clientEvents;
+    private long serverCost;
     private ExecutionRecord record;
 
     /**
@@ -108,6 +110,7 @@ final class AnnotatedExecution implements StepListener {
     @Override
     public void begins(World world) {
         world.log().notes().begin(true, "");
+        serverCost = ReplayCost.ofServers(world);
     }
 
     @Override
@@ -193,6 +196,11 @@ final class AnnotatedExecution implements StepListener {
 
     int size() {
         return notes.size();
+    }
+
+    /** Returns the {@link ReplayCost}. */
+    long cost() {
+        return size() + serverCost;
     }
 
     StepRecord step(int step) {

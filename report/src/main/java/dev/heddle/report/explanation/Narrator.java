@@ -18,6 +18,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.Neighborhood;
+import dev.heddle.minimizer.Tuning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -139,9 +140,7 @@ public final class Narrator {
         relevance.addLandmarks(pass.map(found -> texts(found.passing())).orElse(Set.of()));
 
         Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
-        if (Neighborhood.allowsLongerWaits(execution.record())) {
-            decisiveSetting(relevance.choose(Explanation.MAX_LINES)).ifPresent(ending::add);
-        }
+        decisiveSetting(relevance.choose(Explanation.MAX_LINES)).ifPresent(ending::add);
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
                 .orElse("No similar passing execution was found"
                         + (neighborhood.isExhausted() ? " (search limit reached)." : ".")));
@@ -197,7 +196,8 @@ public final class Narrator {
                         && delays.contains(ShortForms.duration(note.nanos()))
                         && mentions.applyAsLong(note) > 1)
                 .filter(setting -> setting.nanos() <= MAX_SETTING_NANOS && paths.add(setting.about()))
-                .sorted(Comparator.comparingLong(mentions).reversed()).limit(MAX_SETTINGS)
+                .sorted(Comparator.comparingLong(mentions).reversed())
+                .limit(Math.min(MAX_SETTINGS, Tuning.MAX_REPLAY_STEPS / Math.max(1, execution.cost())))
                 .filter(this::passesIfExtended).findFirst()
                 .map(setting -> "The setting " + setting.about() + " = " + Form.seconds(setting.nanos())
                         + " matters: with " + Form.seconds(setting.nanos() * StepNotes.PROLONGATION)
