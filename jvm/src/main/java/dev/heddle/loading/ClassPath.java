@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.stream.Stream;
@@ -20,7 +22,12 @@ import java.util.stream.Stream;
 /** An ordered list of directories and jars, kept open, in which classes and resources are looked up. */
 final class ClassPath implements AutoCloseable {
 
+    /** The classpath length from which an index of packages pays off. */
+    static final int MIN_INDEXED_ENTRIES = 32;
+
     private final List<ClassPathEntry> entries;
+    /** The entries that contain classes of each package, in order, or null until a class is looked up. */
+    private volatile Map<String, List<ClassPathEntry>> byPackage;
     private volatile boolean closed;
 
     private ClassPath(List<ClassPathEntry> entries) {
@@ -105,12 +112,31 @@ final class ClassPath implements AutoCloseable {
     /** Returns the first entry that contains the resource, or null. */
     ClassPathEntry find(String resource) {
         requireOpen(resource);
-        for (ClassPathEntry entry : entries) {
+        for (ClassPathEntry entry : candidates(resource)) {
             if (entry.has(resource)) {
                 return entry;
             }
         }
         return null;
+    }
+
+    /** Returns the entries that may contain a resource. Asking hundreds of jars for each class would be slow. */
+    private List<ClassPathEntry> candidates(String resource) {
+        if (entries.size() < MIN_INDEXED_ENTRIES || !resource.endsWith(".class") || resource.startsWith("META-INF/")) {
+            return entries;
+        }
+        if (byPackage == null) {
+            Map<String, List<ClassPathEntry>> index = new HashMap<>();
+            entries.forEach(entry -> entry.classes().map(ClassPath::packageOf).distinct()
+                    .forEach(name -> index.computeIfAbsent(name, any -> new ArrayList<>()).add(entry)));
+            byPackage = index;
+        }
+        return byPackage.getOrDefault(packageOf(resource), List.of());
+    }
+
+    /** Returns the directory of a resource or an internal class name, including the final slash. */
+    static String packageOf(String name) {
+        return name.substring(0, name.lastIndexOf('/') + 1);
     }
 
     byte[] read(String resource) {

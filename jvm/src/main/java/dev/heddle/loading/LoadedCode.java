@@ -1,5 +1,7 @@
 package dev.heddle.loading;
 
+import static dev.heddle.loading.ClassPath.packageOf;
+
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.coverage.SourceFile;
 import dev.heddle.harness.invariant.Remark;
@@ -160,7 +162,7 @@ final class LoadedCode implements CodeUnderTest {
         Map<String, boolean[]> ran = new HashMap<>();
         application.forEach(type -> ran.put(nameOf(type), BranchProbes.of(type)));
         ran.values().removeIf(flags -> flags == null || count(flags) == 0);
-        Set<String> packages = ran.keySet().stream().map(LoadedCode::packageOf).collect(Collectors.toSet());
+        Set<String> packages = ran.keySet().stream().map(ClassPath::packageOf).collect(Collectors.toSet());
         Set<Path> sources =
                 ran.keySet().stream().map(name -> classPath.find(name + ".class").path()).collect(Collectors.toSet());
         LineAnalysis analysis = new LineAnalysis();
@@ -169,10 +171,6 @@ final class LoadedCode implements CodeUnderTest {
                 .filter(name -> packages.contains(packageOf(name)) && scopes.of(name) == Scope.APPLICATION)
                 .forEach(name -> analysis.add(name, classPath.read(name + ".class"), ran.get(name)));
         return analysis;
-    }
-
-    private static String packageOf(String name) {
-        return name.substring(0, name.lastIndexOf('/') + 1);
     }
 
     @Override

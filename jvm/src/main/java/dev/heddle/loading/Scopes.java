@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -42,6 +44,7 @@ final class Scopes {
     final boolean hasLoggingBackend;
     private final Map<String, Scope> byName = new ConcurrentHashMap<>();
     private final Map<Path, Boolean> byJar = new ConcurrentHashMap<>();
+    private volatile BiPredicate<ClassPathEntry, BooleanSupplier> scans = (jar, scan) -> scan.getAsBoolean();
 
     Scopes(ClassPath classPath, Library library, Purpose purpose) {
         server = purpose.server();
@@ -105,6 +108,11 @@ final class Scopes {
         return library + " " + hasLoggingBackend;
     }
 
+    /** Sets the cache for the scans that decide if a jar belongs to the application. A scan reads the whole jar. */
+    void cacheScans(BiPredicate<ClassPathEntry, BooleanSupplier> cache) {
+        scans = cache;
+    }
+
     /** Returns the scope of a class by its internal name. */
     Scope of(String name) {
         if (name.startsWith("java/")) {
@@ -131,9 +139,8 @@ final class Scopes {
             return Scope.RUNTIME;
         }
         boolean application = byPackage(name).orElseGet(() -> entry instanceof ClassPathEntry.Directory
-                || byJar.computeIfAbsent(
-                        entry.path(),
-                        jar -> library == null ? entry.mentions(API) : entry.mentions(API, library.directory)));
+                || byJar.computeIfAbsent(entry.path(), jar -> scans.test(entry,
+                        () -> library == null ? entry.mentions(API) : entry.mentions(API, library.directory))));
         return application ? Scope.APPLICATION : Scope.LIBRARY;
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,6 +41,8 @@ final class TargetClasses {
     static final AtomicReference<Runnable> BEFORE_WEAVING = new AtomicReference<>(() -> {});
     /** The archive entry that records that the {@link #checkOnce} check passed. */
     private static final WovenClass CHECKED = new WovenClass("-checked", List.of(), 0, Map.of());
+    /** The name of the archive entry whose fingerprint holds the result of {@link #scanOnce}. */
+    private static final String SCANNED = "-scanned";
     /** The placeholder used as the jar checksum if a class comes from the parent loader. */
     private static final long PARENT = 0;
 
@@ -69,6 +72,18 @@ final class TargetClasses {
         fingerprints = new Fingerprints(classPath, classBytes, scopes);
         weaver = new ClassWeaver(aspects, classBytes, scopes::of, fingerprints);
         settings = cache == null ? 0 : checksumOfSettings(aspects, scopes);
+        scopes.cacheScans(this::scanOnce);
+    }
+
+    /** Returns the result of a jar's scan from the jar's archive, or runs the scan and stores its result. */
+    boolean scanOnce(ClassPathEntry jar, BooleanSupplier scan) {
+        ClassArchive archive = archive(fingerprints.of(jar));
+        WovenClass result = archive.find(SCANNED, any -> true);
+        if (result == null) {
+            result = new WovenClass(SCANNED, List.of(), scan.getAsBoolean() ? 1 : 0, Map.of());
+            archive.add(result);
+        }
+        return result.fingerprint() == 1;
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.heddle.loading;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,22 @@ class ClassPathTest {
 
     @TempDir
     Path directory;
+
+    @Test
+    void aLongClassPathKeepsItsOrderInASplitPackage() throws IOException {
+        List<Path> paths = new ArrayList<>();
+        for (int i = 0; i < ClassPath.MIN_INDEXED_ENTRIES; i++) {
+            paths.add(directory.resolve("entry" + i));
+            Files.createFile(Files.createDirectories(paths.get(i).resolve("lib")).resolve("C" + i / 2 + ".class"));
+        }
+        Files.createFile(paths.get(3).resolve("reference.conf"));
+
+        try (ClassPath classPath = ClassPath.open(paths)) {
+            assertEquals(paths.get(4), classPath.find("lib/C2.class").path());
+            assertEquals(paths.get(3), classPath.find("reference.conf").path());
+            assertNull(classPath.find("other/C2.class"));
+        }
+    }
 
     @Test
     void namesAMissingEntry() {

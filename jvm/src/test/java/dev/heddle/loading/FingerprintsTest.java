@@ -47,6 +47,21 @@ class FingerprintsTest {
     }
 
     @Test
+    void aJarIsScannedOnlyInTheFirstRun() {
+        assertEquals(List.of(true, false), List.of(scan(base, true), scan(mode, false)));
+        assertEquals(List.of(true, false), List.of(scan(base, false), scan(mode, true)));
+    }
+
+    private boolean scan(Path jar, boolean result) {
+        try (ClassPath classPath = ClassPath.open(List.of(jar))) {
+            Aspects none = new Aspects(List.of(), List.of(), new JoinPoints(List.of()));
+            Scopes scopes = new Scopes(classPath, null, Purpose.SCENARIO);
+            return new TargetClasses(classPath, none, name -> null, scopes, cache())
+                    .scanOnce(classPath.entries().get(0), () -> result);
+        }
+    }
+
+    @Test
     void aSecondClassPathReusesTheClassesOfAJar() throws IOException {
         byte[] first = weave(cache(), users, queue, base, mode);
         long size = cacheSize();
