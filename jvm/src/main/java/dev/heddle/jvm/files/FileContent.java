@@ -98,6 +98,9 @@ final class FileContent {
     private byte[] page(long number) {
         if (!mapped.contains(number)) {
             return cached.getOrDefault(number, ZEROS);
+        } else if (memory.matches(number * PAGE_BYTES, ZEROS)) {
+            // Logs and indexes often map megabytes that they have not written yet.
+            return ZEROS;
         }
         byte[] page = new byte[PAGE_BYTES];
         memory.read(number * PAGE_BYTES, page);

@@ -1,6 +1,7 @@
 package dev.heddle.jvm.files;
 
 import dev.heddle.jvm.rewriting.Memory;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -56,6 +57,10 @@ public final class MappedMemory {
 
     boolean contains(long other) {
         return other >= address && other < address + capacity;
+    }
+
+    boolean matches(long position, byte[] bytes) {
+        return NativeBytes.at(address + position, bytes.length).equals(ByteBuffer.wrap(bytes));
     }
 
     void read(long position, byte[] into) {
