@@ -22,7 +22,9 @@ public final class ExecutionRecorder implements StepListener {
 
     @Override
     public void stepped(Action action, World world) {
-        nodes = world.nodes().stream().map(Node::name).toList();
+        if (nodes.size() != world.nodes().size()) {
+            nodes = world.nodes().stream().map(Node::name).toList();
+        }
         StepRecord step = recorder.record(action, world);
         steps.add(step);
         List<Pending> created = world.history().created();

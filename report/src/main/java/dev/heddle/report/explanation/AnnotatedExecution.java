@@ -67,6 +67,7 @@ final class AnnotatedExecution implements StepListener {
      * sent.
      */
     private final Map<Clause, Integer> actions = new HashMap<>();
+    private final Map<String, String> shortNames = new HashMap<>();
     private final BitSet ofServers = new BitSet();
     private final BitSet ofClients = new BitSet();
     private final BitSet ofServices = new BitSet();
@@ -154,7 +155,8 @@ final class AnnotatedExecution implements StepListener {
         if (created.isInternal() && (created.isServiceExchange() || created.receiver().node().isService())) {
             toServices.set(size());
         }
-        Integer sent = actions.remove(Clause.send(created.text(), ShortForms.name(created.receiver().name())));
+        String receiver = shortNames.computeIfAbsent(created.receiver().name(), ShortForms::name);
+        Integer sent = actions.remove(Clause.send(created.text(), receiver));
         origins.put(created.toEvent(),
                 new Creation(sent == null ? size() : sent, creation.site(), creation.nanos(), created));
     }

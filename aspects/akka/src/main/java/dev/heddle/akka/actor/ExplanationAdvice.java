@@ -15,6 +15,8 @@ import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -114,7 +116,7 @@ public final class ExplanationAdvice {
         return SimulatedJvm.withoutEffect(() -> {
             long nanos = value.atKey("value").getDuration("value").toNanos();
             String name = Stream.ofNullable(system == null ? null : system.settings())
-                    .flatMap(settings -> paths(settings.config().root(), value)).map(full -> full.substring(1))
+                    .flatMap(settings -> paths(settings.config().root(), value).stream()).map(full -> full.substring(1))
                     .filter(full -> full.endsWith(path)).sorted().findFirst().orElse(path);
             if (!name.contains(".")) {
                 // The last path segment alone is not enough to identify a setting.
@@ -132,10 +134,20 @@ public final class ExplanationAdvice {
      * Returns the paths of a value, each with a leading dot. Code that reads a setting usually knows only the end of
      * its path.
      */
-    private static Stream<String> paths(ConfigValue within, ConfigValue value) {
+    private static List<String> paths(ConfigValue within, ConfigValue value) {
         if (!(within instanceof ConfigObject object)) {
-            return Stream.ofNullable(within == value ? "" : null);
+            return within == value ? List.of("") : List.of();
         }
-        return object.keySet().stream().flatMap(key -> paths(object.get(key), value).map(rest -> "." + key + rest));
+        // A cluster's start visits millions of values, which would take seconds with streams.
+        List<String> paths = new ArrayList<>();
+        for (String key : object.keySet()) {
+            ConfigValue child = object.get(key);
+            if (child == value || child instanceof ConfigObject) {
+                for (String rest : paths(child, value)) {
+                    paths.add("." + key + rest);
+                }
+            }
+        }
+        return paths;
     }
 }
