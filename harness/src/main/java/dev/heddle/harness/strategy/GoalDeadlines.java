@@ -19,6 +19,8 @@ final class GoalDeadlines {
 
     /** The goals that have not held yet and are due before the recovery phase is over, earliest first. */
     private final List<Goal> open = new ArrayList<>();
+    /** The index of the goal that was last unsatisfied. While it stays so, the others need not be evaluated. */
+    private int lastAwaited;
 
     GoalDeadlines(List<Goal> goals, long beginNanos, long overNanos) {
         this.goals = goals;
@@ -40,7 +42,16 @@ final class GoalDeadlines {
     /** Returns true if any goal is not satisfied yet. Call it only while nothing is pending. */
     boolean awaited() {
         open.removeIf(goal -> !goal.awaited().getAsBoolean());
-        return !open.isEmpty() || goals.stream().anyMatch(goal -> goal.awaited().getAsBoolean());
+        if (!open.isEmpty()) {
+            return true;
+        }
+        for (int asked = 0; asked < goals.size(); asked++) {
+            if (goals.get(lastAwaited).awaited().getAsBoolean()) {
+                return true;
+            }
+            lastAwaited = (lastAwaited + 1) % goals.size();
+        }
+        return false;
     }
 
     /** Returns the earliest deadline that may still be missed. */

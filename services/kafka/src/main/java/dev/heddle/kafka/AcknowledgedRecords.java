@@ -15,6 +15,9 @@ import org.apache.kafka.common.record.RecordBatch;
 final class AcknowledgedRecords {
     private final Set<KafkaRecord> acknowledged = new LinkedHashSet<>();
     private final Map<ProducerEpoch, List<KafkaRecord>> transactions = new HashMap<>();
+    /** The results of {@link #of}, valid while the number of records is {@link #listed}. Records are only added. */
+    private final Map<String, List<KafkaRecord>> byTopic = new HashMap<>();
+    private int listed;
 
     private record ProducerEpoch(long id, short epoch) {}
 
@@ -40,6 +43,11 @@ final class AcknowledgedRecords {
     }
 
     List<KafkaRecord> of(String topic) {
-        return acknowledged.stream().filter(record -> record.topic().equals(topic)).toList();
+        if (listed != acknowledged.size()) {
+            listed = acknowledged.size();
+            byTopic.clear();
+        }
+        return byTopic.computeIfAbsent(topic,
+                any -> acknowledged.stream().filter(record -> record.topic().equals(topic)).toList());
     }
 }

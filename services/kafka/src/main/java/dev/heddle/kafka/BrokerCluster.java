@@ -118,7 +118,11 @@ public final class BrokerCluster implements KafkaBrokers {
 
     @Override
     public List<KafkaRecord> records(String topic, boolean withOpen) {
-        return partitions(topic).stream().flatMap(partition -> partition.records(withOpen).stream()).toList();
+        List<KafkaRecord> records = new ArrayList<>();
+        for (PartitionLog partition : partitions(topic)) {
+            records.addAll(partition.records(withOpen));
+        }
+        return List.copyOf(records);
     }
 
     @Override

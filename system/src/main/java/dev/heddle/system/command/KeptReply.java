@@ -1,5 +1,6 @@
 package dev.heddle.system.command;
 
+import dev.heddle.api.HttpReply;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.ObjectText;
@@ -77,7 +78,8 @@ public abstract sealed class KeptReply {
 
         Own(Object reply, CommandText copies) {
             super(reply);
-            snapshot = ObjectText.capture(reply);
+            // An HttpReply is immutable although it contains a map, so reads need not check it for changes.
+            snapshot = reply instanceof HttpReply ? reply : ObjectText.capture(reply);
             copier = snapshot == reply ? null : copier(reply, copies);
         }
 

@@ -31,6 +31,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -297,12 +298,15 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      * @param expected returns the values that must be published, such as the orders confirmed to clients
      */
     public Property published(String topic, Duration within, Function<States, ? extends Collection<String>> expected) {
-        return RecordCheck.eventually(topic + "-all-published", within, states -> !expected.apply(states).isEmpty(),
-                states -> {
-                    Set<String> stored = new HashSet<>(values(topic));
-                    return expected.apply(states).stream().filter(value -> !stored.contains(value)).findFirst()
-                            .map(value -> Clause.of("\"%s\" was never published to %s", Clause.subject(value), topic));
-                });
+        return RecordCheck.eventually(topic + "-all-published", within, (states, cache) -> {
+            Collection<String> values = expected.apply(states);
+            List<KafkaRecord> records = records(topic);
+            return states.verdict(!values.isEmpty(), cache.get(records, values, () -> {
+                Set<String> stored = records.stream().map(KafkaRecord::value).collect(Collectors.toSet());
+                return values.stream().filter(value -> !stored.contains(value)).findFirst()
+                        .map(value -> Clause.of("\"%s\" was never published to %s", Clause.subject(value), topic));
+            }));
+        });
     }
 
     /**
@@ -311,18 +315,21 @@ public final class Kafka implements Service<Map<String, List<String>>> {
      * @param within the simulated time that the brokers need to recover
      */
     public Property acknowledgedRecordsSurvive(String topic, Duration within) {
-        return RecordCheck.eventually(topic + "-records-survive", within, states -> !acknowledged(topic).isEmpty(),
-                states -> {
-                    List<String> leaders = running().leaders(topic);
-                    for (int partition = 0; partition < leaders.size(); partition++) {
-                        ((ReadStates) states).read(Clause.of("the leader of %s", topic + "-" + partition),
-                                leaders.get(partition));
-                    }
-                    Set<KafkaRecord> stored = new HashSet<>(records(topic));
-                    return acknowledged(topic).stream().filter(record -> !stored.contains(record)).findFirst()
-                            .map(lost -> Clause.of("%s was acknowledged, but the leader %s does not have it",
-                                    lost.clause(), leaders.get(lost.partition())));
-                });
+        return RecordCheck.eventually(topic + "-records-survive", within, (states, cache) -> {
+            List<KafkaRecord> acknowledged = acknowledged(topic);
+            List<String> leaders = running().leaders(topic);
+            for (int partition = 0; partition < leaders.size(); partition++) {
+                states.read(Clause.of("the leader of %s", topic + "-" + partition), leaders.get(partition));
+            }
+            List<KafkaRecord> records = records(topic);
+            List<?> inputs = Stream.concat(acknowledged.stream(), leaders.stream()).toList();
+            return states.verdict(!acknowledged.isEmpty(), cache.get(records, inputs, () -> {
+                Set<KafkaRecord> stored = new HashSet<>(records);
+                return acknowledged.stream().filter(record -> !stored.contains(record)).findFirst()
+                        .map(lost -> Clause.of("%s was acknowledged, but the leader %s does not have it",
+                                lost.clause(), leaders.get(lost.partition())));
+            }));
+        });
     }
 
     @Override

@@ -36,8 +36,8 @@ public final class Processing {
     }
 
     /**
-     * Identifies each record by a function's result, such as the record's key, instead of by its value. Returns this
-     * object.
+     * Identifies each record by a function's result, such as the record's key, instead of by its value. The result must
+     * depend only on the record. Returns this object.
      */
     public Processing identifiedBy(Function<KafkaRecord, ?> id) {
         identity = id;
@@ -51,21 +51,23 @@ public final class Processing {
      *     {@code session.timeout.ms}, 45 seconds by default, so allow two minutes or more.
      */
     public Property atLeastOnce(Duration within) {
-        return RecordCheck.eventually(topic + "-all-processed", within, states -> !kafka.acknowledged(topic).isEmpty(),
-                this::unprocessed);
+        return RecordCheck.eventually(topic + "-all-processed", within, (states, cache) -> {
+            List<KafkaRecord> records = kafka.acknowledged(topic);
+            Collection<?> done = processed.apply(states);
+            return states.verdict(!records.isEmpty(),
+                    cache.get(records, done, () -> unprocessed(records, new HashSet<>(done), states)));
+        });
     }
 
-    private Optional<Clause> unprocessed(States states) {
-        Set<?> done = new HashSet<>(processed.apply(states));
+    private Optional<Clause> unprocessed(List<KafkaRecord> records, Set<?> done, ReadStates states) {
         Set<Object> seen = new HashSet<>();
-        for (KafkaRecord record : kafka.acknowledged(topic)) {
+        for (KafkaRecord record : records) {
             Object id = identity.apply(record);
             if (!done.contains(id)) {
                 requireComparable(id, done);
                 return Optional.of(Clause.of("%s was acknowledged, but never processed", record.clause()));
             } else if (!seen.add(id)) {
-                ((ReadStates) states).notCovered(topic
-                        + " has identical records, only one of which had to be processed");
+                states.notCovered(topic + " has identical records, only one of which had to be processed");
             }
         }
         return Optional.empty();

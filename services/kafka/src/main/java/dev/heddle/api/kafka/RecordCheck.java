@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -45,14 +46,14 @@ final class RecordCheck {
     /**
      * Returns a property that must hold some time after all faults have ended.
      *
-     * @param wrong returns the violation message if the property does not hold yet
+     * @param holds returns the {@linkplain ReadStates#verdict verdict}; each execution has its own cache
      */
-    static Property eventually(
-            String id, Duration within, Predicate<States> hasRecords, Function<States, Optional<Clause>> wrong) {
+    static Property eventually(String id, Duration within, BiPredicate<ReadStates, CachedComparison> holds) {
         return DefinedProperty.within(within, scenario -> new OfRecords(GeneralInvariants.eventually(id,
-                () -> new FinalStateMonitor(id, scenario,
-                        () -> states -> ((ReadStates) states).verdict(hasRecords.test(states), wrong.apply(states)),
-                        false))));
+                () -> new FinalStateMonitor(id, scenario, () -> {
+                    CachedComparison cache = new CachedComparison();
+                    return states -> holds.test((ReadStates) states, cache);
+                }, false))));
     }
 
     /**
