@@ -34,6 +34,7 @@ public final class Search {
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Function<Thread, ThreadSample> sampler;
     private Predicate<String> accepted = signature -> false;
+    private ExecutionProfiler profiler = ExecutionProfiler.silent();
     private long startNanos;
 
     /**
@@ -69,10 +70,19 @@ public final class Search {
         return this;
     }
 
+    /** Sets the profiler that reports a slow execution. Call this before {@link #run}. */
+    public Search profiledBy(ExecutionProfiler chosen) {
+        profiler = chosen;
+        return this;
+    }
+
     /** Runs the search and blocks until it finishes. Rethrows unexpected exceptions from workers. */
     public SearchResult run(Runnable tick) {
         startNanos = WallClock.nanos();
-        pool.run(options.jobs(), this::work, tick);
+        pool.run(options.jobs(), this::work, () -> {
+            profiler.sample();
+            tick.run();
+        });
         return new SearchResult(failures(), tally());
     }
 
@@ -85,7 +95,7 @@ public final class Search {
 
     /** Runs executions. Returns true if one had to be abandoned, so that a new worker must take over. */
     private boolean runWorker() {
-        Worker worker = new Worker(options);
+        Worker worker = new Worker(options, profiler);
         workers.add(worker);
         String name = Thread.currentThread().getName();
         Callable<Object> executions = Executors.callable(() -> {

@@ -84,7 +84,7 @@ record ThreadSample(
         return stack.length > 0 && stack[0].isNativeMethod() ? Activity.NATIVE : Activity.RUNNING;
     }
 
-    private static boolean loadsClass(StackTraceElement frame) {
+    static boolean loadsClass(StackTraceElement frame) {
         return frame.getMethodName().equals("loadClass") && frame.getClassName().equals(ClassLoader.class.getName());
     }
 

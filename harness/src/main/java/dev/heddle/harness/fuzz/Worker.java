@@ -28,6 +28,7 @@ final class Worker {
     private static final int CENSUS_INTERVAL = 17;
 
     private final SearchOptions options;
+    private final ExecutionProfiler profiler;
     private final Heartbeat heartbeat = new Heartbeat();
     /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
@@ -35,8 +36,9 @@ final class Worker {
     private volatile long current = -1;
     private volatile Tally tally = Tally.NONE;
 
-    Worker(SearchOptions options) {
+    Worker(SearchOptions options, ExecutionProfiler profiler) {
         this.options = options;
+        this.profiler = profiler;
     }
 
     /** Runs executions until the supplier returns a negative number. */
@@ -69,7 +71,7 @@ final class Worker {
 
     private Outcome run(NumberedExecution execution) {
         try {
-            return execution.run(coordinator, settings, StepListener.NONE);
+            return profiler.profile(coordinator.world(), () -> execution.run(coordinator, settings, StepListener.NONE));
         } catch (HookError error) {
             return new Outcome.Faulty(error);
         }

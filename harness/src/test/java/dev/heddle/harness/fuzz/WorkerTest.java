@@ -44,7 +44,7 @@ class WorkerTest {
         Set<Boolean> seen = new HashSet<>();
         ToyTarget toy = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> seen.add(world.census().isEnabled()));
         Target target = new Checked(toy, toy.nodes(), List.of(new Silent(invariant)));
-        new Worker(SearchSetup.of(Bug.NONE, 1).options())
+        new Worker(SearchSetup.of(Bug.NONE, 1).options(), ExecutionProfiler.silent())
                 .run(target, LongStream.of(execution, -1).iterator()::nextLong, failure -> {});
         assertEquals(Set.of(counted), seen);
     }

@@ -3,6 +3,7 @@ package dev.heddle.runner.search;
 import dev.heddle.harness.coverage.CodeUnderTest;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fuzz.ExecutionProfiler;
 import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.fuzz.Search;
 import dev.heddle.harness.fuzz.SearchOptions;
@@ -51,7 +52,8 @@ public final class ScenarioSearch {
 
     /** @param accepted returns true if failures with a given signature should only be counted */
     public Result run(SearchOptions options, Predicate<String> accepted) {
-        Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted);
+        Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted)
+                .profiledBy(new ExecutionProfiler(context.listener()::note));
         context.control().onStop(search::stop);
         SearchResult own = runOrSaveAndThrow(search);
         List<CounterexampleFiles.Saved> failures = files.save(own.failures());

@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.coverage.Caveats;
+import dev.heddle.harness.fuzz.ExecutionProfiler;
 import dev.heddle.harness.fuzz.SearchWorkers;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.fuzz.Watchdog;
@@ -32,6 +33,7 @@ public final class SuiteRun {
     /** The idle executors, which later runs may use; null if each run has its own. */
     private final Queue<TestExecutor> spare;
     private final NormalRun plain;
+    private final ExecutionProfiler profiler;
     private final Queue<Judged> judged = new ConcurrentLinkedQueue<>();
     private boolean acceptsUnsupported;
     private boolean failsOnWarnings;
@@ -63,6 +65,7 @@ public final class SuiteRun {
         this.control = control;
         this.spare = spare;
         plain = new NormalRun(options.classes(), listener::note);
+        profiler = new ExecutionProfiler(listener::note);
     }
 
     /** Sets whether unsupported tests are accepted, so that they do not fail the run. Returns this run. */
@@ -95,6 +98,7 @@ public final class SuiteRun {
         long startNanos = WallClock.nanos();
         try {
             pool.run(jobs, () -> work(scheduler), () -> {
+                profiler.sample();
                 // After a worker error, the other classes are cut short, and must not be reported as passed.
                 collector.collectUnless(pool::isStopped);
                 List<String> progress = scheduler.slowWork();
@@ -121,6 +125,7 @@ public final class SuiteRun {
         TestExecutor executor = Objects.requireNonNullElseGet(
                 spare == null ? null : spare.poll(), () -> new TestExecutor(options.classes(), control::stopRequested));
         executor.allowSpuriousWakeups(options.plan().spuriousWakeups());
+        executor.setProfiler(profiler);
         ClassScheduler.Work work = null;
         try {
             while ((work = scheduler.next(work)) != null) {

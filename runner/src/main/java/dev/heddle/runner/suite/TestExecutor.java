@@ -7,6 +7,7 @@ import dev.heddle.harness.event.SpuriousWakeup;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
+import dev.heddle.harness.fuzz.ExecutionProfiler;
 import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.fuzz.Watchdog;
@@ -48,6 +49,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * Runs test executions sequentially. It aborts an execution that exceeds a limit or is stopped, and then
@@ -67,6 +69,7 @@ final class TestExecutor implements AutoCloseable {
     private final TestClasses classes;
     private final BooleanSupplier stopped;
     private final List<TestLoader> loaders = new ArrayList<>();
+    private ExecutionProfiler profiler = ExecutionProfiler.silent();
     private TestLoader loader;
     private Opened opened;
     private boolean hurried;
@@ -198,6 +201,10 @@ final class TestExecutor implements AutoCloseable {
         spuriousWakeups = allowed;
     }
 
+    void setProfiler(ExecutionProfiler ofRun) {
+        profiler = ofRun;
+    }
+
     boolean isStopped() {
         return stopped.getAsBoolean();
     }
@@ -250,9 +257,10 @@ final class TestExecutor implements AutoCloseable {
                 opened == own ? coordinator.world().preemptions().unreached() : null, throttle.wasUsed());
     }
 
-    private void runWithinLimits(Callable<Outcome> execution, Opened own, long seed) {
+    private void runWithinLimits(Supplier<Outcome> execution, Opened own, long seed) {
+        Callable<Outcome> profiled = () -> profiler.profile(own.coordinator.world(), execution);
         try {
-            if (HangGuard.call(execution, measures(own, seed), stopped) instanceof Outcome.Unsupported rejected) {
+            if (HangGuard.call(profiled, measures(own, seed), stopped) instanceof Outcome.Unsupported rejected) {
                 abandon(own, progress -> progress.abandoned(rejected.uncontrolled()));
             }
         } catch (UncontrolledException hung) {
