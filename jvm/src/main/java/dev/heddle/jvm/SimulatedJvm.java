@@ -82,14 +82,15 @@ public final class SimulatedJvm {
         beginAt(StartDate.DEFAULT);
         PrintedText.capture();
         port.log().source(SimulatedThread::currentOwner);
-        port.log().notes().locateBy(this::siteOfNote);
+        // Most steps in a cluster are internal to Akka, and walking their stacks would take seconds.
+        port.log().notes().locateBy(
+                () -> world.cluster().ranApplication() || accesses.notes.hasAny() ? site() : Note.Site.NONE);
+        port.calls().locateBy(SimulatedJvm::site);
     }
 
-    private Note.Site siteOfNote() {
+    private static Note.Site site() {
         Endpoint owner = SimulatedThread.currentOwner();
-        // Most steps in a cluster are internal to Akka, and walking their stacks would take seconds.
-        boolean inApplication = owner != null && !owner.isInBlackBox()
-                && (world.cluster().ranApplication() || accesses.notes.hasAny());
+        boolean inApplication = owner != null && !owner.isInBlackBox();
         return inApplication ? Frames.site(SimulatedProcess.current()::isApplication) : Note.Site.NONE;
     }
 

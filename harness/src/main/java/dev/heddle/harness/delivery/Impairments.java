@@ -110,6 +110,11 @@ public final class Impairments {
         waiting.add(added);
     }
 
+    /** Returns true if an impairment has not affected any packet yet. */
+    public boolean hasUnused() {
+        return waiting.stream().anyMatch(one -> one.untilNanos == Long.MAX_VALUE);
+    }
+
     /** Counts an arriving packet. Returns the impairment that applies to it, or null. */
     public Hit arriving(Packet packet) {
         Link link = new Link(packet.source(), packet.destination());

@@ -50,6 +50,10 @@ public abstract non-sealed class Timer extends Pending {
         return index >= 0;
     }
 
+    public final boolean hasFired() {
+        return delivered;
+    }
+
     @Override
     public final Event toEvent() {
         return new Fire(owner().name(), text(), occurrence());

@@ -25,13 +25,31 @@ public final class NodeDisk {
     private Operation crashOperation;
     private int operationsLeft;
     private Runnable onCrash;
+    private Observer observer;
+
+    /** The number of writes and syncs that succeed before an injected write error. */
+    private int writesToSkip;
+
+    /** A listener for writes and syncs. */
+    public interface Observer {
+        /** Called before an operation that a write error can hit. */
+        void attemptsWrite();
+
+        /** @param name a short description, such as {@code rename a file} */
+        void completed(Operation operation, String name);
+    }
+
+    /** Sets the observer for the rest of the execution. */
+    public void observe(Observer listener) {
+        observer = listener;
+    }
 
     /** Appends a record to the unsynced tail. */
     public void write(Object immutableRecord) {
         if (mounted) {
             fail(DiskError.WRITE, "the write failed");
             journal.add(immutableRecord);
-            done(Operation.WRITE);
+            done(Operation.WRITE, "write a record");
         }
     }
 
@@ -40,7 +58,7 @@ public final class NodeDisk {
         if (mounted) {
             fail(DiskError.WRITE, "the sync failed");
             synced = journal.size();
-            done(Operation.SYNC);
+            done(Operation.SYNC, "sync the disk");
         }
     }
 
@@ -53,7 +71,7 @@ public final class NodeDisk {
             fail(DiskError.WRITE, "the truncation failed");
             keep(kept);
             synced = Math.min(synced, kept);
-            done(Operation.WRITE);
+            done(Operation.WRITE, "truncate the records");
         }
     }
 
@@ -92,7 +110,10 @@ public final class NodeDisk {
     /** Called before an operation. Returns true if it fails because this error has been injected. */
     public boolean fails(DiskError error) {
         used = true;
-        return !due.isEmpty() && due.remove(error);
+        if (observer != null && error == DiskError.WRITE) {
+            observer.attemptsWrite();
+        }
+        return due.contains(error) && (error != DiskError.WRITE || writesToSkip-- == 0) && due.remove(error);
     }
 
     /** Records that the node changes files. Unlike records, unsynced file changes are lost only on power loss. */
@@ -106,7 +127,10 @@ public final class NodeDisk {
     }
 
     /** Called after an operation. Throws a {@link ProcessEnded} if the node crashes at this point. */
-    public void done(Operation operation) {
+    public void done(Operation operation, String name) {
+        if (observer != null) {
+            observer.completed(operation, name);
+        }
         if (crashOperation == operation && --operationsLeft == 0) {
             crashOperation = null;
             onCrash.run();
@@ -122,6 +146,12 @@ public final class NodeDisk {
 
     /** Injects an error that happens once. */
     public void fault(DiskError error) {
+        fault(error, 1);
+    }
+
+    /** @param write the position of the write or sync that a write error hits, where 1 is the next */
+    public void fault(DiskError error, int write) {
+        writesToSkip = error == DiskError.WRITE ? write - 1 : writesToSkip;
         due.add(error);
         faulty = true;
     }
@@ -187,6 +217,7 @@ public final class NodeDisk {
         used = false;
         faulty = false;
         hasFiles = false;
+        observer = null;
         journal.clear();
         due.clear();
         crashOperation = null;

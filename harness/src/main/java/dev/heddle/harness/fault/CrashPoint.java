@@ -120,7 +120,7 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
         return pending == null ? null : attempt(world, pending, point, losesPower);
     }
 
-    private static Action attempt(World world, Pending pending, DiskPoint point, boolean losesPower) {
+    static Action attempt(World world, Pending pending, DiskPoint point, boolean losesPower) {
         if (losesPower && !world.options().serverFaults().allowPowerLoss(pending.receiver().node())) {
             return null;
         }

@@ -35,7 +35,7 @@ public record Drop(Envelope message) implements MessageFault {
         return drop(found);
     }
 
-    private static Action drop(Message message) {
+    static Action drop(Message message) {
         return new OnMessage(message, world -> world.network().remove(message), Drop::new);
     }
 }

@@ -33,16 +33,19 @@ import java.util.stream.Stream;
 
 /** The list of all faults. */
 public final class Faults {
-    /** A pause, as in garbage collection. The node handles nothing, but its clocks keep running. */
-    public static final FaultKind PAUSE = new Type("pause", "%s pauses for %s", Victims.ANY_NODE,
-            (world, node, nanos) -> world.time().pause(node, world.nowNanos() + nanos))
-            .atRandom(0.0005, 0.025, 10, world -> true);
+    static final Type PAUSED = new Type("pause", "%s pauses for %s", Victims.ANY_NODE,
+            (world, node, nanos) -> world.time().pause(node, world.nowNanos() + nanos));
 
-    private static final FaultKind SLOW_SERVICE = new Type("slow-service",
+    /** A pause, as in garbage collection. The node handles nothing, but its clocks keep running. */
+    public static final FaultKind PAUSE = PAUSED.atRandom(0.0005, 0.025, 10, world -> true);
+
+    static final Type SLOW_CALL = new Type("slow-service",
             "the next database or service call from %s takes %s longer", Victims.CALLERS, (world, node, nanos) -> {
                 node.host().loseContact();
                 world.time().slowNextCall(node, nanos);
-            })
+            });
+
+    private static final FaultKind SLOW_SERVICE = SLOW_CALL
             .atRandom(0.005, 0.5, 100, world -> world.time().usesServices()).harsh().with(Impairment.TRICKLE_REPLY);
 
     /** Every fault, in the order in which executions draw them. Add new faults at the end. */

@@ -15,6 +15,11 @@ public interface ExecutionQueue {
      */
     void found(FailingExecution failing, boolean last);
 
+    /** Returns false if optional work for a running execution should end, because of the time or an earlier failure. */
+    default boolean needs(long number) {
+        return true;
+    }
+
     /** Stops handing out executions to this process. */
     void stop();
 }

@@ -12,11 +12,13 @@ import dev.heddle.harness.strategy.Outcome;
  * @param schedule the executed events, up to the failing step
  * @param signature the {@link FailureSignature} as a single line; empty unless the outcome is a violation
  * @param cost the {@link ReplayCost}; 0 unless the outcome is a violation
+ * @param trial a description of the sweep trial that failed, or an empty string for a random execution
  */
-public record FailingExecution(long execution, Outcome outcome, Schedule schedule, String signature, long cost) {
+public record FailingExecution(
+        long execution, Outcome outcome, Schedule schedule, String signature, long cost, String trial) {
     /** Creates a failure without a failure signature. */
     public FailingExecution(long execution, Outcome outcome, Schedule schedule) {
-        this(execution, outcome, schedule, "", 0);
+        this(execution, outcome, schedule, "", 0, "");
     }
 
     /** Returns a string that is identical for failures of the same kind. */

@@ -60,6 +60,11 @@ public final class LocalQueue implements ExecutionQueue {
     }
 
     @Override
+    public synchronized boolean needs(long number) {
+        return number < bound && nanosLeft() >= 0;
+    }
+
+    @Override
     public synchronized void stop() {
         bound = 0;
     }

@@ -3,10 +3,11 @@ package dev.heddle.harness.fuzz;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.sweep.Sweep;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -20,7 +21,8 @@ import java.util.function.Supplier;
  *
  * <p>Execution <i>i</i> depends only on the seed, <i>i</i> and the options. The reported failure is the one with the
  * lowest <i>i</i>: workers take numbers in order and finish all executions numbered below a failure. The result
- * therefore does not depend on the number of workers.
+ * therefore does not depend on the number of workers. Batch <i>i</i> of the {@link Sweep} runs just before execution
+ * <i>i</i>, and its failures have that number.
  */
 public final class Search {
     private final Supplier<Target> targets;
@@ -30,9 +32,10 @@ public final class Search {
     /** The highest execution number that a worker has taken, plus one. */
     private final AtomicLong upcoming = new AtomicLong();
     /** The failure with the lowest execution number for each kind. */
-    private final Map<String, FailingExecution> failures = new HashMap<>();
+    private final Map<String, FailingExecution> failures = new TreeMap<>();
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Function<Thread, ThreadSample> sampler;
+    private final Sweep.Findings findings = new Sweep.Findings();
     private Predicate<String> accepted = signature -> false;
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
     private long startNanos;
@@ -95,13 +98,14 @@ public final class Search {
 
     /** Runs executions. Returns true if one had to be abandoned, so that a new worker must take over. */
     private boolean runWorker() {
-        Worker worker = new Worker(options, profiler);
+        Worker worker = new Worker(options, profiler, findings, new Worker.Supervisor(
+                number -> !pool.isStopped() && queue.needs(number), this::isSuperseded, this::found));
         workers.add(worker);
         String name = Thread.currentThread().getName();
         Callable<Object> executions = Executors.callable(() -> {
             // A queue shared by several processes identifies workers by name.
             Thread.currentThread().setName(name);
-            worker.run(targets.get(), this::take, this::found);
+            worker.run(targets.get(), this::take);
         });
         try {
             HangGuard.call(executions, List.of(worker.progress()), () -> false, sampler);
@@ -158,17 +162,26 @@ public final class Search {
                 .lasting(WallClock.nanos() - startNanos);
     }
 
+    private boolean isSuperseded(long number) {
+        return pool.isStopped() || failures().stream()
+                .anyMatch(failing -> failing.execution() <= number && (!options.keepGoing() || ends(failing)));
+    }
+
     private void keep(FailingExecution failing) {
         synchronized (failures) {
             failures.merge(options.kindOf(failing), failing, (a, b) -> a.execution() <= b.execution() ? a : b);
         }
     }
 
-    private void found(FailingExecution failing) {
-        if (ends(failing) || !accepted.test(failing.signature())) {
-            keep(failing);
-            queue.found(failing, !options.keepGoing() || ends(failing));
+    /** Records a failure, and returns true if it ends the search. */
+    private boolean found(FailingExecution failing) {
+        if (!ends(failing) && accepted.test(failing.signature())) {
+            return false;
         }
+        boolean last = !options.keepGoing() || ends(failing);
+        keep(failing);
+        queue.found(failing, last);
+        return last;
     }
 
     /** Returns true if a failure ends the search even with {@code --keep-going}. */

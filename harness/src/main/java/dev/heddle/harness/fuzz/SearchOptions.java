@@ -33,8 +33,11 @@ public record SearchOptions(
         invariants = Set.copyOf(invariants);
     }
 
-    /** Returns the {@link Profile} of the round in which an execution failed, in one line. */
+    /** Returns the {@link Profile} of the round in which an execution failed, or its sweep trial, in one line. */
     public String profileOf(FailingExecution failing) {
+        if (!failing.trial().isEmpty()) {
+            return "sweep, " + failing.trial();
+        }
         long round = failing.schedule().events().stream().filter(event -> At.plain(event) instanceof Settle.NextRound)
                 .count();
         Profile profile = new NumberedExecution(header.seed(), failing.execution()).profile((int) round);

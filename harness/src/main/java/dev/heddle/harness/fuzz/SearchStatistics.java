@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.sweep.Matrix;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import java.util.HashMap;
@@ -27,13 +28,18 @@ import java.util.stream.Collectors;
  * @param withFaults the number of executions in which a fault took effect
  * @param remarks the number of executions with each remark
  * @param signatures the number of executions that ended in a failure, by failure signature
+ * @param sweep the results of the sweep, whose executions count only in this matrix and in the signatures
  */
 public record SearchStatistics(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
-        SortedMap<Remark, Long> remarks, Leaks leaks, SortedMap<String, Long> signatures) {
+        SortedMap<Remark, Long> remarks, Leaks leaks, SortedMap<String, Long> signatures, Matrix sweep) {
     /** Empty statistics. */
-    public static final SearchStatistics NONE =
-            new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), Leaks.NONE, new TreeMap<>());
+    public static final SearchStatistics NONE = ofSweep(Matrix.EMPTY, Map.of());
+
+    static SearchStatistics ofSweep(Matrix cells, Map<String, Long> signatures) {
+        return new SearchStatistics(
+                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), Leaks.NONE, new TreeMap<>(signatures), cells);
+    }
 
     /**
      * Returns the statistics for the execution that a coordinator has just run.
@@ -61,7 +67,7 @@ public record SearchStatistics(
         }
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
                 faults.isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),
-                new TreeMap<>(signature.isEmpty() ? Map.of() : Map.of(signature, 1L)));
+                new TreeMap<>(signature.isEmpty() ? Map.of() : Map.of(signature, 1L)), Matrix.EMPTY);
     }
 
     /** Returns the statistics for an execution that blocked on an unsimulated lock. */
@@ -71,16 +77,19 @@ public record SearchStatistics(
         Map<Remark, Long> remarks = Map.of(new Remark(Remark.Topic.SOUGHT, "executions in which " + cause), 1L,
                 new Remark(Remark.Topic.UNFINISHED, cause + "; guard the shared object with a separate lock"), 1L);
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(ExecutionEnd.ABANDONED, 1L)), 0,
-                new TreeMap<>(remarks), Leaks.NONE, new TreeMap<>());
+                new TreeMap<>(remarks), Leaks.NONE, new TreeMap<>(), Matrix.EMPTY);
     }
 
     SearchStatistics plus(SearchStatistics other) {
-        if (ends.isEmpty() || other.ends.isEmpty()) {
-            return ends.isEmpty() ? other : this;
+        if (other == NONE) {
+            return this;
         }
-        return new SearchStatistics(totalMillis + other.totalMillis, Math.min(shortestMillis, other.shortestMillis),
+        long shortest = ends.isEmpty() ? other.shortestMillis
+                : other.ends.isEmpty() ? shortestMillis : Math.min(shortestMillis, other.shortestMillis);
+        return new SearchStatistics(totalMillis + other.totalMillis, shortest,
                 Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
-                withOneReason(sum(remarks, other.remarks)), leaks.plus(other.leaks), sum(signatures, other.signatures));
+                withOneReason(sum(remarks, other.remarks)), leaks.plus(other.leaks), sum(signatures, other.signatures),
+                sweep.plus(other.sweep));
     }
 
     private static <K> SortedMap<K, Long> sum(SortedMap<K, Long> one, SortedMap<K, Long> other) {

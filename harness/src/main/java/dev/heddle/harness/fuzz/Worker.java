@@ -4,8 +4,10 @@ import dev.heddle.harness.event.At;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.ReplayCost;
@@ -15,11 +17,18 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.sweep.Matrix;
+import dev.heddle.harness.sweep.Sweep;
+import dev.heddle.harness.sweep.SweepContext;
 import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.Port;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** A worker that runs one search thread's executions, with its own coordinator and target. */
 final class Worker {
@@ -27,8 +36,14 @@ final class Worker {
     private static final int EXECUTIONS_WITH_CENSUS = 100;
     private static final int CENSUS_INTERVAL = 17;
 
+    /** The remarks that decide the verdict by their share of the executions. Sweep trials would distort that share. */
+    private static final Set<Remark.Topic> PER_EXECUTION = Set.of(Remark.Topic.CHECKED, Remark.Topic.UNDECIDED,
+            Remark.Topic.UNFINISHED, Remark.Topic.CAME_UP, Remark.Topic.NOT_UP, Remark.Topic.HELD_BACK);
+
     private final SearchOptions options;
     private final ExecutionProfiler profiler;
+    private final Sweep.Findings findings;
+    private final Supervisor supervisor;
     private final Heartbeat heartbeat = new Heartbeat();
     /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
@@ -36,37 +51,91 @@ final class Worker {
     private volatile long current = -1;
     private volatile Tally tally = Tally.NONE;
 
-    Worker(SearchOptions options, ExecutionProfiler profiler) {
+    /**
+     * The search, as a worker sees it.
+     *
+     * @param needed tests whether the sweep batch with a given number may continue
+     * @param superseded tests whether the search has ended at or before the execution with a given number
+     * @param failures receives each failure, and returns true if it ends the search
+     */
+    record Supervisor(LongPredicate needed, LongPredicate superseded, Predicate<FailingExecution> failures) {}
+
+    Worker(SearchOptions options, ExecutionProfiler profiler, Sweep.Findings findings, Supervisor supervisor) {
         this.options = options;
         this.profiler = profiler;
+        this.findings = findings;
+        this.supervisor = supervisor;
     }
 
     /** Runs executions until the supplier returns a negative number. */
-    void run(Target target, LongSupplier numbers, Consumer<FailingExecution> failures) {
+    void run(Target target, LongSupplier numbers) {
         settings = options.settings().withWorkload(target.workload());
         List<Invariant> invariants = target.invariants(options.invariants());
         boolean forbidsLeaks = invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals);
         try (Coordinator own = new Coordinator(target, invariants, options.run())) {
             coordinator = own;
             heartbeat.of(own);
+            Optional<Sweep> sweep = Optional.of(new SweepContext(own, settings, options.header().seed()))
+                    .filter(context -> Sweep.appliesTo(own.world(), settings))
+                    .map(context -> new Sweep(context, findings, new SweepListener()));
             for (long i = numbers.getAsLong(); i >= 0; i = numbers.getAsLong()) {
+                current = i;
+                tally = tally.plus(new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0));
+                own.world().census().enable(forbidsLeaks);
+                if (sweep.isPresent() && profiler.profile(own.world(), () -> sweep.get().prepare(current))) {
+                    sweep.get().run(i);
+                }
                 own.world().census().enable(forbidsLeaks || i < EXECUTIONS_WITH_CENSUS || i % CENSUS_INTERVAL == 0);
-                execute(i).ifPresent(failures);
+                if (sweep.isEmpty() || !supervisor.superseded.test(i)) {
+                    execute(i).ifPresent(supervisor.failures::test);
+                }
             }
         }
     }
 
+    private final class SweepListener implements Sweep.Listener {
+        @Override
+        public boolean wantsMore() {
+            return supervisor.needed.test(current) && !supervisor.superseded.test(current);
+        }
+
+        @Override
+        public Runnable capture(Outcome outcome, String trial) {
+            FailingExecution failing = asFailure(outcome, trial);
+            Tally last = tallyOfLast(failing.signature());
+            return () -> {
+                boolean ended = supervisor.failures.test(failing);
+                // If the search ends here, the trial takes the place of the random execution.
+                tally = tally.plus(ended ? last : ofSweep(Matrix.EMPTY, last.statistics().signatures()));
+            };
+        }
+
+        @Override
+        public void executed(Matrix cells) {
+            Port port = coordinator.world().port();
+            port.takeRemarks().stream().filter(remark -> !PER_EXECUTION.contains(remark.topic())).forEach(port::remark);
+            Faults.actedIn(coordinator.world()).forEach(fault -> port.remark(new Remark(Remark.Topic.FAULT, fault)));
+            tally = tally.plus(ofSweep(cells, Map.of()));
+        }
+
+        private static Tally ofSweep(Matrix cells, Map<String, Long> signatures) {
+            return new Tally(0, 0, 0, 0, SearchStatistics.ofSweep(cells, signatures), 0);
+        }
+    }
+
     private Optional<FailingExecution> execute(long number) {
-        current = number;
-        tally = tally.plus(new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0));
         Outcome outcome = run(new NumberedExecution(options.header().seed(), number));
         Optional<FailingExecution> failure =
-                outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(asFailure(outcome));
+                outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(asFailure(outcome, ""));
+        tally = tally.plus(tallyOfLast(failure.map(FailingExecution::signature).orElse("")));
+        return failure;
+    }
+
+    private Tally tallyOfLast(String signature) {
         List<ClientEvent> events = coordinator.world().clients();
         long replies = events.stream().filter(ClientEvent.Replied.class::isInstance).count();
-        tally = tally.plus(new Tally(0, coordinator.world().deliveries(), events.size() - replies, replies,
-                SearchStatistics.ofLast(coordinator, failure.map(FailingExecution::signature).orElse("")), 0));
-        return failure;
+        return new Tally(0, coordinator.world().deliveries(), events.size() - replies, replies,
+                SearchStatistics.ofLast(coordinator, signature), 0);
     }
 
     private Outcome run(NumberedExecution execution) {
@@ -78,7 +147,7 @@ final class Worker {
     }
 
     /** Returns the current execution as a failure. Other threads may call this only while the worker is hung. */
-    private FailingExecution asFailure(Outcome outcome) {
+    private FailingExecution asFailure(Outcome outcome, String trial) {
         Header h = options.header();
         try {
             Header own =
@@ -90,7 +159,8 @@ final class Worker {
             }
             String step = violated.liveness() ? "" : coordinator.lastStep();
             FailureSignature signature = FailureSignature.of(violated.violation(), step, schedule);
-            return new FailingExecution(current, outcome, schedule, signature.toString(), ReplayCost.of(coordinator));
+            return new FailingExecution(
+                    current, outcome, schedule, signature.toString(), ReplayCost.of(coordinator), trial);
         } catch (HookError unwritable) {
             return new FailingExecution(current, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
         }
@@ -106,7 +176,7 @@ final class Worker {
         FailingExecution bare = new FailingExecution(hasBegun() ? current : upcoming, outcome,
                 new Schedule(options.header(), List.of()));
         try {
-            return hasBegun() ? HangGuard.call(() -> asFailure(outcome), () -> 1) : bare;
+            return hasBegun() ? HangGuard.call(() -> asFailure(outcome, ""), () -> 1) : bare;
         } catch (Exception unwritable) {
             return bare;
         } finally {

@@ -1,6 +1,7 @@
 package dev.heddle.harness.strategy;
 
 import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.fault.Faults;
 import dev.heddle.harness.workload.CommandMove;
 import dev.heddle.harness.workload.Workload;
 import java.time.Duration;
@@ -18,14 +19,18 @@ import java.util.stream.Collectors;
  * @param faults the kinds of fault that may happen
  * @param weights the user's weights by move name; the others are drawn
  * @param rolloutGap the minimum time for which all nodes serve before a rollout replaces the next one
+ * @param trials the number of sweep trials before each random execution; 0 disables the sweep
  */
 public record FuzzSettings(Workload workload, int clients, int commands, Set<FaultKind> faults,
-        Map<String, Double> weights, Duration rolloutGap) {
+        Map<String, Double> weights, Duration rolloutGap, int trials) {
     /**
      * The default gap. With a shorter one, every cluster with a singleton would hit a known Akka defect
      * (docs/bugs-found.md), which the {@code shutdown} fault finds.
      */
     public static final Duration ROLLOUT_GAP = Duration.ofSeconds(20);
+
+    /** The default number of sweep trials for each round of a random execution. */
+    private static final long TRIALS_PER_ROUND = 4;
 
     /** The name of the move that restarts a node. */
     static final String RECOVER = "recover";
@@ -45,15 +50,25 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
         });
     }
 
-    /** Creates settings with the default rollout gap. */
+    /** Creates settings with the default rollout gap, and without a sweep. */
     public FuzzSettings(
             Workload workload, int clients, int commands, Set<FaultKind> faults, Map<String, Double> weights) {
-        this(workload, clients, commands, faults, weights, ROLLOUT_GAP);
+        this(workload, clients, commands, faults, weights, ROLLOUT_GAP, 0);
+    }
+
+    /** Returns the default number of sweep trials before each random execution with the given limits. */
+    public static int trialsFor(Limits limits) {
+        return (int) Math.min(Integer.MAX_VALUE, TRIALS_PER_ROUND * limits.rounds());
     }
 
     /** Returns false if the user has set the weight of the move with this name to zero. */
-    boolean allows(String move) {
+    public boolean allows(String move) {
         return weights.getOrDefault(move, 1.0) > 0;
+    }
+
+    /** Returns true if the move with this name belongs to an enabled fault, and does not have a weight of zero. */
+    public boolean enables(String move) {
+        return allows(move) && Faults.ofMove(move).filter(faults::contains).isPresent();
     }
 
     /** Returns true if the search may add commands where it wants them, because the user has set no limit. */
@@ -62,16 +77,16 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
     }
 
     /** Returns false if the user wants crashed nodes to stay down. */
-    boolean restarts() {
+    public boolean restarts() {
         return allows(RECOVER);
     }
 
     public FuzzSettings withWorkload(Workload other) {
-        return new FuzzSettings(other, clients, commands, faults, weights, rolloutGap);
+        return new FuzzSettings(other, clients, commands, faults, weights, rolloutGap, trials);
     }
 
     FuzzSettings withFaults(Predicate<FaultKind> kept) {
         return new FuzzSettings(workload, clients, commands, faults.stream().filter(kept).collect(Collectors.toSet()),
-                weights, rolloutGap);
+                weights, rolloutGap, trials);
     }
 }

@@ -112,7 +112,7 @@ public final class Round implements Strategy {
     }
 
     /** Returns the next step in a fair order, or null if the system will not become ready. */
-    private static Action warmUp(World world) {
+    public static Action warmUp(World world) {
         if (world.deliveries() >= UNTIL_READY.deliveries()
                 || world.nowNanos() - World.EPOCH_NANOS >= UNTIL_READY.nanos()) {
             return null;

@@ -1,5 +1,6 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.call.CallLog;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Endpoints;
 import dev.heddle.harness.delivery.FailureTracker;
@@ -48,6 +49,7 @@ public final class Port {
     private final FailureTracker failures;
     private final StepContext context;
     private final ApplicationLog log;
+    private final CallLog calls;
     private final SortedSet<Remark> remarks = new TreeSet<>();
     final SortedMap<String, String> servers = new TreeMap<>();
 
@@ -60,6 +62,7 @@ public final class Port {
         this.failures = failures;
         this.context = context;
         this.log = log;
+        calls = new CallLog(context, pendingEvents.history());
     }
 
     /**
@@ -81,6 +84,10 @@ public final class Port {
         if (message.leaves()) {
             pendingEvents.add(message);
         }
+    }
+
+    public CallLog calls() {
+        return calls;
     }
 
     public Impairments impairments() {

@@ -89,6 +89,7 @@ public final class World {
     }
 
     private void noteCreation(Pending pending) {
+        port.calls().created(pending);
         if (log.notes().areWanted()) {
             long delayNanos = pending instanceof Timer timer ? timer.deadlineNanos() - nowNanos() : 0;
             log.notes().add(Note.Kind.CREATION, Clause.value(delayNanos), Integer.toString(history.size() - 1));

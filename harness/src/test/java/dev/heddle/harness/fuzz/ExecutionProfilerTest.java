@@ -3,6 +3,7 @@ package dev.heddle.harness.fuzz;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import dev.heddle.harness.sweep.Sweep;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
 import java.util.ArrayList;
@@ -75,8 +76,9 @@ class ExecutionProfilerTest {
                 profiler.sample();
             }
         });
-        new Worker(SearchSetup.of(Bug.NONE, 2).options(), profiler)
-                .run(target, LongStream.of(0, 1, -1).iterator()::nextLong, failure -> {});
+        new Worker(SearchSetup.of(Bug.NONE, 2).options(), profiler, new Sweep.Findings(),
+                new Worker.Supervisor(number -> true, number -> false, failure -> true))
+                .run(target, LongStream.of(0, 1, -1).iterator()::nextLong);
     }
 
     private static StackTraceElement frame(String className, int line) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.sweep.Sweep;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
 import dev.heddle.harness.world.Census;
@@ -44,8 +45,9 @@ class WorkerTest {
         Set<Boolean> seen = new HashSet<>();
         ToyTarget toy = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> seen.add(world.census().isEnabled()));
         Target target = new Checked(toy, toy.nodes(), List.of(new Silent(invariant)));
-        new Worker(SearchSetup.of(Bug.NONE, 1).options(), ExecutionProfiler.silent())
-                .run(target, LongStream.of(execution, -1).iterator()::nextLong, failure -> {});
+        new Worker(SearchSetup.of(Bug.NONE, 1).options(), ExecutionProfiler.silent(), new Sweep.Findings(),
+                new Worker.Supervisor(number -> true, number -> false, failure -> true))
+                .run(target, LongStream.of(execution, -1).iterator()::nextLong);
         assertEquals(Set.of(counted), seen);
     }
 }

@@ -83,7 +83,7 @@ public final class OpenFile {
         file.modifiedNanos = files.host.clock().getAsLong();
         location.modified();
         location.note(words);
-        files.host.disk().done(DiskPoint.Operation.WRITE);
+        files.host.disk().done(DiskPoint.Operation.WRITE, needsSpace ? "write to a file" : "resize a file");
         if (options.contains(StandardOpenOption.SYNC)) {
             force();
         }

@@ -257,7 +257,8 @@ public final class SimulatedFileSystem {
             directory.tellWatchers(StandardWatchEventKinds.ENTRY_DELETE, ".");
         }
         writeBack.namesChanged(concerned, from, to);
-        host.disk().done(DiskPoint.Operation.WRITE);
+        host.disk().done(DiskPoint.Operation.WRITE,
+                from == null ? "create a file" : to == null ? "delete a file" : "rename a file");
     }
 
     /** Throws if a fault makes the next change fail. */
@@ -306,7 +307,7 @@ public final class SimulatedFileSystem {
         writeBack.force(inode);
         StepNotes.note(Note.Kind.ACTION, () -> inode.links > 0 ? Clause.of("forces %s", shown(inode.path()))
                 : Clause.of("forces a deleted file"));
-        host.disk().done(DiskPoint.Operation.SYNC);
+        host.disk().done(DiskPoint.Operation.SYNC, "force a file");
     }
 
     /** Removes the mappings of a killed process. Their pages reach the disk like ordinary writes. */

@@ -1,5 +1,8 @@
 package dev.heddle.jvm.net;
 
+import dev.heddle.harness.call.Call;
+import dev.heddle.harness.call.CallLog;
+import dev.heddle.harness.call.CallPurpose;
 import dev.heddle.harness.delivery.Impairments.Hit;
 import dev.heddle.harness.delivery.Message;
 import dev.heddle.harness.delivery.Node;
@@ -58,7 +61,29 @@ final class Segment extends Packet {
         segment.http = line.lookingAt();
         segment.name = !segment.http ? name : line.group(1) != null ? line.group(1) : "HTTP " + line.group(2);
         segment.call = sender.transmitter.serviceClient() != null && (name != null || !sender.transmitter.isTapped());
+        if (sender.port.calls().isWanted()) {
+            segment.reportTo(sender.port.calls());
+        }
         return segment;
+    }
+
+    private void reportTo(CallLog calls) {
+        Connection client = sender.isClient() ? sender : sender.peer();
+        if (client.tap != null && client == sender) {
+            client.tap.takeCalls().forEach(sent -> sent.keeper().accept(reportAs(sent.purpose())));
+        } else if (client.tap != null) {
+            client.tap.reportReplies(data, this, calls);
+        } else if (client == sender) {
+            client.transmitter.calls.clientWrites(data, http ? name : null, this::reportAs);
+        } else {
+            client.transmitter.calls.serverWrites(this);
+        }
+    }
+
+    /** Reports this segment as the request of a call. */
+    private Call reportAs(CallPurpose purpose) {
+        return sender.port.calls().add(source(), destination(), purpose).requestedBy(this)
+                .openWhile(() -> !sender.isOver());
     }
 
     @Override

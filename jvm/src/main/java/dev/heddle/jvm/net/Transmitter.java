@@ -1,5 +1,6 @@
 package dev.heddle.jvm.net;
 
+import dev.heddle.harness.call.ConnectionCalls;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.host.Impairment;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 final class Transmitter {
     /** The idle time after which a middlebox may forget a connection. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    final ConnectionCalls calls = new ConnectionCalls();
 
     private final Connection connection;
     private final Port port;

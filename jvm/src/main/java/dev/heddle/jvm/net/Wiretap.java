@@ -1,5 +1,12 @@
 package dev.heddle.jvm.net;
 
+import dev.heddle.harness.call.Call;
+import dev.heddle.harness.call.CallLog;
+import dev.heddle.harness.call.CallPurpose;
+import dev.heddle.harness.delivery.Packet;
+import java.util.List;
+import java.util.function.Consumer;
+
 /** An observer of the application's end of a connection to a server. It must not change the bytes or the execution. */
 public interface Wiretap {
     void sent(byte[] bytes);
@@ -10,4 +17,15 @@ public interface Wiretap {
     default String request() {
         return null;
     }
+
+    /** A call that the client has sent, and the code that keeps it until its reply. */
+    record SentCall(CallPurpose purpose, Consumer<Call> keeper) {}
+
+    /** Returns the calls that the last bytes sent complete. Called only for the sweep. */
+    default List<SentCall> takeCalls() {
+        return List.of();
+    }
+
+    /** Reports the replies in bytes that the server has just sent. Called only for the sweep. */
+    default void reportReplies(byte[] bytes, Packet reply, CallLog calls) {}
 }

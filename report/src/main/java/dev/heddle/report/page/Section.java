@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /** A part of the summary page, below the results. */
-public sealed interface Section permits Section.Table, Section.Notes, Section.Links, UnreachedCode, SourceListing {
+public sealed interface Section
+        permits Section.Table, Section.Notes, Section.Links, SweepTable, UnreachedCode, SourceListing {
     String title();
 
     /** Returns the contents below the title as HTML. */

@@ -4,12 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.call.CallPurpose;
+import dev.heddle.harness.call.CallSite;
 import dev.heddle.harness.coverage.Leaks;
+import dev.heddle.harness.fault.CallFault;
 import dev.heddle.harness.fuzz.SearchStatistics;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.sweep.Matrix;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,9 +29,11 @@ class JsonMapperTest {
 
     @Test
     void aTallyIsReadAsItWasWritten() {
+        var row = new Matrix.Row(Matrix.Stage.POLL, 1, new CallSite("n*", "db", CallPurpose.of("get"), "A.java:1"), "");
         SearchStatistics extent = new SearchStatistics(3, 1, 2, new TreeMap<>(Map.of(ExecutionEnd.values()[0], 2L)), 1,
                 new TreeMap<>(Map.of(new Remark(Remark.Topic.NOT_UP, "n1", "a\tb"), 2L)), Leaks.of("threads", 10, 4),
-                new TreeMap<>(Map.of("a cause", 1L)));
+                new TreeMap<>(Map.of("a cause", 1L)),
+                new Matrix(List.of(new Matrix.Cell(row, CallFault.SLOW, Matrix.CellStatus.PASSED, "pause n1 3s"))));
         for (Tally tally : new Tally[] {Tally.NONE, new Tally(2, Long.MAX_VALUE, 4, 3, extent, 5)}) {
             assertEquals(tally, MAPPER.read(MAPPER.write(tally), Tally.class));
         }

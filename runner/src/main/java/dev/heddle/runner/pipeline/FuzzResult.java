@@ -6,6 +6,7 @@ import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.sweep.Matrix;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.search.ScenarioSearch;
@@ -95,6 +96,7 @@ public record FuzzResult(
         if (exit() == ExitCode.OK && (options().run().limits().timed() || !idleFaults().isEmpty())) {
             lines.add(exercised());
         }
+        sweep().filter(matrix -> exit() == ExitCode.OK).ifPresent(matrix -> lines.add("sweep: " + matrix.summary()));
         if (exit() == ExitCode.OK && !evidence.gaps().isEmpty()) {
             lines.add("not checked: " + String.join("; ", evidence.gaps()));
         }
@@ -109,6 +111,12 @@ public record FuzzResult(
         search.tally().statistics().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));
         return lines;
+    }
+
+    /** Returns the results of the sweep, or empty if it had no trials, or the search has checked too little. */
+    public Optional<Matrix> sweep() {
+        return Optional.of(search.tally().statistics().sweep())
+                .filter(matrix -> !matrix.cells().isEmpty() && exit() != ExitCode.USAGE);
     }
 
     public Caveats caveats() {

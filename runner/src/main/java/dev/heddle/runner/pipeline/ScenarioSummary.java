@@ -10,6 +10,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.report.page.Section;
 import dev.heddle.report.page.SourceListing;
 import dev.heddle.report.page.SummaryPage;
+import dev.heddle.report.page.SweepTable;
 import dev.heddle.report.page.UnreachedCode;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.minimize.MinimizedFailure;
@@ -65,6 +66,7 @@ public record ScenarioSummary(FuzzResult result) {
         Tally tally = result.search().tally();
         List<SourceFile> sources = result.search().code().sources();
         List<Section> sections = new ArrayList<>(result.failures().stream().map(ScenarioSummary::schedules).toList());
+        result.sweep().map(SweepTable::new).ifPresent(sections::add);
         if (!sources.isEmpty()) {
             sections.add(new UnreachedCode(result.search().code().summary(), sources));
         }

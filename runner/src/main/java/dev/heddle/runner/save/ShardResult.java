@@ -27,7 +27,7 @@ import java.util.SortedMap;
  */
 public record ShardResult(int module, Shard shard, List<TestVerdict> verdicts, Search search) {
     /** The format version. Increase it whenever a record that is part of a result changes. */
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
 
     /**
      * The data that {@code merge} needs to complete a scenario's search.

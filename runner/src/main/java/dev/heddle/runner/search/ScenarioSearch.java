@@ -10,6 +10,7 @@ import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.fuzz.SearchResult;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.sweep.Matrix;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;
@@ -93,7 +94,11 @@ public final class ScenarioSearch {
         files.save(failures);
         sampleBranches(tally);
         List<String> lines = new ArrayList<>(distribution.processes(tally));
-        lines.add(Quantity.of(tally.executions(), "execution") + ", " + Math.round(tally.nanos() / 1e9) + " s");
+        Matrix sweep = tally.statistics().sweep();
+        String trials = sweep.cells().isEmpty() ? "" : Quantity.of(sweep.count(Matrix.CellStatus.PASSED)) + " of "
+                + Quantity.of(sweep.cells().size(), "sweep trial") + ", ";
+        lines.add(Quantity.of(tally.executions(), "execution") + ", " + trials
+                + Math.round(tally.nanos() / 1e9) + " s");
         context.listener().progress(String.join("\n", lines));
     }
 

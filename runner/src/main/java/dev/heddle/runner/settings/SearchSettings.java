@@ -173,7 +173,8 @@ public record SearchSettings(SettingValues values) {
         });
         return Settings.EVENTS.apply(values, new FuzzSettings(
                 target.workload(), target.clients(), target.preferences().commands(), faults, weights,
-                values.find(Settings.ROLLOUT_GAP).map(Duration::ofNanos).orElse(FuzzSettings.ROLLOUT_GAP)));
+                values.find(Settings.ROLLOUT_GAP).map(Duration::ofNanos).orElse(FuzzSettings.ROLLOUT_GAP),
+                values.find(Settings.TRIALS).orElse(FuzzSettings.trialsFor(limits(target, header.timing())))));
     }
 
     /** Rejects a weight for a disabled fault. */

@@ -96,8 +96,8 @@ public final class Settings {
     public static final Setting<Integer> COMMANDS = add("commands", new Role(SCENARIOS, EXECUTION),
             number(0, Integer.MAX_VALUE),
             "The maximum number of commands in an execution. Default: random for each execution.",
-            EVENTS.bind((events, commands) -> new FuzzSettings(
-                    events.workload(), events.clients(), commands, events.faults(), events.weights())));
+            EVENTS.bind((events, commands) -> new FuzzSettings(events.workload(), events.clients(), commands,
+                    events.faults(), events.weights(), events.rolloutGap(), events.trials())));
 
     public static final Setting<Long> MAX_DELIVERIES = add("maxDeliveries", new Role(SCENARIOS, EXECUTION),
             number(1),
@@ -112,6 +112,10 @@ public final class Settings {
             number(1, Integer.MAX_VALUE),
             "The number of rounds of commands, faults and recovery in an execution. Default: the scenario's.",
             LIMITS.bind(Limits::withRounds));
+
+    public static final Setting<Integer> TRIALS = add("trials", new Role(SCENARIOS, EXECUTION),
+            number(0, Integer.MAX_VALUE),
+            "The number of sweep trials before each random execution; 0 disables the sweep. Default: 4 per round.");
 
     public static final Setting<Long> ROLLOUT_GAP = add("rolloutGap", new Role(SCENARIOS, EXECUTION), DURATION,
             "How long all nodes must be available before a rolling update replaces the next node. Default: 20s.");

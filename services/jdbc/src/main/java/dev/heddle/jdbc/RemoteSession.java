@@ -1,11 +1,15 @@
 package dev.heddle.jdbc;
 
 import dev.heddle.api.ServiceContext;
+import dev.heddle.harness.call.Call;
+import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.TaskKind;
+import dev.heddle.system.service.ServiceCalls;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /** The connection from a node to its session in the embedded database. It breaks if a message is lost. */
 final class RemoteSession {
@@ -16,7 +20,9 @@ final class RemoteSession {
     final Connection server;
     /** Closes the connection and rolls its transaction back, even in the middle of a statement. */
     private final Runnable abort;
-    private final ServiceContext network;
+    private final ServiceCalls network;
+    private final SqlPurposes purposes = new SqlPurposes();
+    private Call call;
     private boolean inTransaction;
     /** The exception that broke the connection, or null. */
     private SQLException failure;
@@ -24,18 +30,20 @@ final class RemoteSession {
     RemoteSession(Connection server, Runnable abort, ServiceContext network) {
         this.server = server;
         this.abort = abort;
-        this.network = network;
+        this.network = (ServiceCalls) network;
     }
 
     /** Waits until a command has reached the database. */
     void send(String command) throws SQLException {
-        await(TaskKind.SQL.label(command));
+        purposes.inTransaction(!server.isClosed() && !server.getAutoCommit());
+        await(TaskKind.SQL.label(command),
+                step -> call = network.report(step, purposes.purposeOf(command)).requestedBy(step));
         inTransaction = !server.getAutoCommit() && !command.matches("commit|rollback");
     }
 
     /** Waits until the result of a command has reached the node. */
     void receive(String command) throws SQLException {
-        await(TaskKind.SQL_RESULT.label(command));
+        await(TaskKind.SQL_RESULT.label(command), step -> call.answeredBy(step));
     }
 
     boolean isInTransaction() {
@@ -49,9 +57,9 @@ final class RemoteSession {
                 : new SQLNonTransientConnectionException("the connection is closed", CONNECTION_FAILURE, failure);
     }
 
-    private void await(String text) throws SQLException {
+    private void await(String text, Consumer<Pending> reporter) throws SQLException {
         try {
-            network.transmit(text).toCompletableFuture().join();
+            network.transmit(text, reporter).toCompletableFuture().join();
         } catch (CompletionException lost) {
             throw broken("the connection to the database is broken", lost.getCause());
         }

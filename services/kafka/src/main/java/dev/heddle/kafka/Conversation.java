@@ -1,6 +1,8 @@
 package dev.heddle.kafka;
 
 import dev.heddle.api.kafka.KafkaRecord;
+import dev.heddle.harness.call.CallLog;
+import dev.heddle.harness.delivery.Packet;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
@@ -10,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.EndTxnRequestData;
@@ -31,36 +32,18 @@ final class Conversation implements Wiretap {
     private final StepNotes notes;
     private final AcknowledgedRecords acknowledged;
     private final ProtocolWords words;
+    private final BrokerCalls brokerCalls;
     private final FrameReader requests = new FrameReader(this::request);
     private final FrameReader responses = new FrameReader(this::response);
     private final Map<Integer, OpenRequest> byCorrelationId = new HashMap<>();
 
     private record OpenRequest(RequestHeader header, ApiMessage request) {}
 
-    /** A reader that splits a stream into length-prefixed frames. */
-    private static final class FrameReader {
-        private final Consumer<ByteBuffer> frames;
-        private ByteBuffer rest = ByteBuffer.allocate(0);
-
-        FrameReader(Consumer<ByteBuffer> frames) {
-            this.frames = frames;
-        }
-
-        void add(byte[] bytes) {
-            rest = ByteBuffer.allocate(rest.remaining() + bytes.length).put(rest).put(bytes).flip();
-            while (rest.remaining() >= Integer.BYTES
-                    && Integer.toUnsignedLong(rest.getInt(rest.position())) <= rest.remaining() - Integer.BYTES) {
-                byte[] frame = new byte[rest.getInt()];
-                rest.get(frame);
-                frames.accept(ByteBuffer.wrap(frame));
-            }
-        }
-    }
-
     Conversation(SimulatedJvm jvm, AcknowledgedRecords acknowledged, ProtocolWords words) {
         this.jvm = jvm;
         this.acknowledged = acknowledged;
         this.words = words;
+        brokerCalls = new BrokerCalls(words);
         notes = jvm.port().log().notes();
     }
 
@@ -74,7 +57,21 @@ final class Conversation implements Wiretap {
         jvm.runObserving(() -> responses.add(bytes));
     }
 
+    @Override
+    public List<SentCall> takeCalls() {
+        return brokerCalls.takeRequested();
+    }
+
+    @Override
+    public void reportReplies(byte[] bytes, Packet reply, CallLog calls) {
+        jvm.runObserving(() -> brokerCalls.readResponses(bytes));
+        brokerCalls.reportResponses(reply, calls);
+    }
+
     private void request(ByteBuffer frame) {
+        if (jvm.port().calls().isWanted()) {
+            brokerCalls.readRequest(frame.duplicate());
+        }
         short key = frame.getShort(0);
         // ApiVersions is not parsed, because a client may send it in a newer format than the broker supports.
         if (key == ApiKeys.PRODUCE.id || key == ApiKeys.END_TXN.id

@@ -1,16 +1,23 @@
 package dev.heddle.postgres;
 
+import dev.heddle.harness.call.Call;
+import dev.heddle.harness.call.CallLog;
+import dev.heddle.harness.call.CallPurpose;
+import dev.heddle.harness.delivery.Packet;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.jdbc.SqlPurposes;
 import dev.heddle.jvm.net.Wiretap;
 import dev.heddle.postgres.SqlStatement.ParsedSql;
 import dev.heddle.postgres.WireMessage.MessageStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,6 +47,10 @@ final class SqlRequests implements Wiretap {
     private String request;
     private int batch;
 
+    private final SqlPurposes transaction = new SqlPurposes();
+    private final List<Call> unanswered = new ArrayList<>();
+    private CallPurpose purpose;
+
     SqlRequests(StepNotes notes) {
         this.notes = notes;
     }
@@ -58,6 +69,19 @@ final class SqlRequests implements Wiretap {
     @Override
     public String request() {
         return request;
+    }
+
+    @Override
+    public List<SentCall> takeCalls() {
+        return request == null ? List.of() : List.of(new SentCall(purpose, unanswered::add));
+    }
+
+    @Override
+    public void reportReplies(byte[] bytes, Packet reply, CallLog calls) {
+        if (reply.isServiceExchange() && open.isEmpty()) {
+            unanswered.forEach(call -> call.answeredBy(reply));
+            unanswered.clear();
+        }
     }
 
     @Override
@@ -99,6 +123,7 @@ final class SqlRequests implements Wiretap {
                 user = key.equals("user") ? value : user;
             }
             request = LOGIN;
+            purpose = CallPurpose.of(LOGIN);
             batch++;
         }
     }
@@ -126,6 +151,7 @@ final class SqlRequests implements Wiretap {
         open.add(new SqlStatement(statement.parsed(), statement.bind(), statement.batch(),
                 notes.queuedRequests().sent(statement.parsed().sql, site)));
         request = TaskKind.SQL.label(statement.parsed().summary);
+        purpose = transaction.purposeOf(statement.parsed().summary);
     }
 
     /** Discards the requests of a batch that the server has finished. The server skips them after an error. */

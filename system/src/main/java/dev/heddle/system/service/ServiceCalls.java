@@ -2,8 +2,11 @@ package dev.heddle.system.service;
 
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
+import dev.heddle.harness.call.Call;
+import dev.heddle.harness.call.CallPurpose;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.ObjectText;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,13 +53,23 @@ public final class ServiceCalls implements ServiceContext {
 
     @Override
     public CompletionStage<Void> transmit(String text) {
+        return transmit(text, step -> report(step, CallPurpose.of(text)).requestedBy(step));
+    }
+
+    /** Reports the call that a request or a reply belongs to. */
+    public Call report(Pending step, CallPurpose purpose) {
+        return jvm.port().calls().add(step.caller(), null, purpose);
+    }
+
+    /** @param reporter receives the step that delivers the message, if the sweep is recording calls */
+    public CompletionStage<Void> transmit(String text, Consumer<Pending> reporter) {
         CompletableFuture<Void> arrived = new CompletableFuture<>();
         Endpoint caller = SimulatedThread.currentOwner();
         if (caller == null) {
             arrived.complete(null);
         } else {
-            jvm.port().submit(new ServiceExchange(jvm.process(caller.node()), caller, text,
-                    () -> arrived.complete(null), arrived::completeExceptionally));
+            new ServiceExchange(jvm.process(caller.node()), caller, text, () -> arrived.complete(null),
+                    arrived::completeExceptionally).submit(reporter);
         }
         return arrived;
     }
@@ -80,7 +94,8 @@ public final class ServiceCalls implements ServiceContext {
         }
         CompletionStage<Void> arrived = transmit(TaskKind.CALLBACK.label(service + "." + method.getName()
                 + Stream.ofNullable(arguments).flatMap(Stream::of).map(ObjectText::of)
-                        .collect(Collectors.joining(", ", "(", ")"))));
+                        .collect(Collectors.joining(", ", "(", ")"))),
+                step -> report(step, CallPurpose.of(service + "." + method.getName())).answeredBy(step));
         return result instanceof CompletionStage<?> stage ? after(arrived, stage) : Scala.after(arrived, result);
     }
 

@@ -1,6 +1,7 @@
 package dev.heddle.system.service;
 
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.jvm.SimulatedProcess;
@@ -21,6 +22,14 @@ public final class ServiceExchange extends Task {
         this.text = text;
         this.arrives = arrives;
         this.fails = fails;
+    }
+
+    /** Sends this message, and passes it to the reporter if the sweep is recording calls. */
+    public void submit(Consumer<Pending> reporter) {
+        process.jvm().port().submit(this);
+        if (process.jvm().port().calls().isWanted()) {
+            reporter.accept(this);
+        }
     }
 
     @Override

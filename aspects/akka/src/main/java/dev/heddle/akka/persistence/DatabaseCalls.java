@@ -3,6 +3,7 @@ package dev.heddle.akka.persistence;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.harness.call.CallPurpose;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.delivery.Node;
@@ -70,10 +71,10 @@ public final class DatabaseCalls {
         }
         // Use a separate endpoint, so that replies can overtake messages that the actor sends to itself.
         Endpoint journal = port.endpoint(actor.node(), actor.name() + JOURNAL);
-        port.submit(new ServiceExchange(host.process(actor.node()), journal, host.texts().normalize(text), () -> {
+        new ServiceExchange(host.process(actor.node()), journal, host.texts().normalize(text), () -> {
             Activity.current().beginHandler();
             arrives.run();
-        }, fails));
+        }, fails).submit(step -> port.calls().add(actor.node(), null, CallPurpose.of(text)).requestedBy(step));
     }
 
     /**

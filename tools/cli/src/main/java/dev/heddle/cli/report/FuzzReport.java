@@ -4,6 +4,7 @@ import dev.heddle.harness.fuzz.SearchStatistics;
 import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.sweep.Matrix;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.pipeline.FuzzResult;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** A search's result as JSON and as text. */
 public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
@@ -48,7 +50,21 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("undecided", tally().statistics().undecided())
                 .put("unchecked", result.evidence().gaps())
                 .put("faultsWithoutEffect", result.idleFaults())
+                .put("sweep", result.sweep().map(FuzzReport::sweep).orElse(null))
                 .put("report", result.report());
+    }
+
+    private static Json sweep(Matrix matrix) {
+        return new Json()
+                .put("summary", matrix.summary())
+                .put("singleFaults", counts(matrix.part(false)))
+                .put("secondFaults", counts(matrix.part(true)));
+    }
+
+    private static Json counts(Matrix part) {
+        Json counts = new Json().put("calls", part.rows().size()).put("trials", part.cells().size());
+        Stream.of(Matrix.CellStatus.values()).forEach(status -> counts.put(status.id(), part.count(status)));
+        return counts;
     }
 
     private Json simulatedTime() {

@@ -1,0 +1,144 @@
+package dev.heddle.harness.call;
+
+import dev.heddle.harness.delivery.History;
+import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.delivery.Packet;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.StepContext;
+import dev.heddle.harness.disk.DiskPoint;
+import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.log.Note;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The place where adapters report calls. Locating a call is slow, so they do so only while there is a listener. */
+public final class CallLog {
+    /** The number of distinct writes that one source line can have in a step. A loop's later writes count as one. */
+    private static final int WRITES_PER_LINE = 3;
+
+    /** The longest time that a library is assumed to take before it makes a call for the application. */
+    private static final long TRIGGER_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Set<String> LOGGER_METHODS = Set.of("trace", "debug", "info", "warn", "warning", "error");
+
+    private final StepContext context;
+    private final History history;
+    private final Map<Node, Trigger> triggers = new HashMap<>();
+    private final Map<Node, Long> sessionNanos = new HashMap<>();
+    private final Map<Object, Integer> countsInStep = new HashMap<>();
+    private Supplier<Note.Site> sites = () -> Note.Site.NONE;
+    private Consumer<Call> listener;
+    private boolean tracesTriggers;
+    private long step;
+    private DiskPoint lastWrite;
+
+    private record Trigger(String location, long nanos) {}
+
+    public CallLog(StepContext context, History history) {
+        this.context = context;
+        this.history = history;
+    }
+
+    /** Sets the function that finds the application's innermost line on the calling thread. */
+    public void locateBy(Supplier<Note.Site> function) {
+        sites = function;
+    }
+
+    /** @param withTriggers true to find the {@linkplain Call#trigger triggers} too, which slows down every step */
+    public void listen(Consumer<Call> calls, boolean withTriggers) {
+        listener = calls;
+        tracesTriggers = withTriggers;
+    }
+
+    /** Removes the listener, and forgets the execution. */
+    public void clear() {
+        listen(null, false);
+        triggers.clear();
+        sessionNanos.clear();
+    }
+
+    public boolean isWanted() {
+        return listener != null;
+    }
+
+    /** Reports a call by the running code. The peer is null for a service without a node. */
+    public Call add(Node caller, Node peer, CallPurpose purpose) {
+        return add(caller, peer, purpose, null);
+    }
+
+    private Call add(Node caller, Node peer, CallPurpose purpose, Call.DiskWrite write) {
+        Trigger trigger = triggers.get(caller);
+        Call call = new Call(
+                new CallSite(CallSite.roleOf(caller), CallSite.roleOf(peer), purpose, sites.get().location()),
+                new Call.Parties(caller.name(), peer == null ? null : peer.name(), write),
+                trigger == null || context.nowNanos() - trigger.nanos > TRIGGER_NANOS ? "" : trigger.location);
+        if (listener != null && caller.up() && (!caller.isServer() || caller.isClient())) {
+            listener.accept(call);
+        }
+        return call;
+    }
+
+    /** Called for each new message, timer and task. An application message to another node is a call. */
+    public void created(Pending pending) {
+        String line = tracesTriggers && context.ranApplication() && context.running() != null
+                ? sites.get().location() : "";
+        if (!line.isEmpty()) {
+            triggers.put(context.running().node(), new Trigger(line, context.nowNanos()));
+        }
+        if (listener != null && pending instanceof Message message && !(message instanceof Packet)
+                && message.from().node() != null && message.from().node() != message.to().node()
+                && !message.isProtocol() && !message.isInternal()) {
+            add(message.from().node(), message.to().node(), new CallPurpose(message.kind(), CallPurpose.Consequence.TENTATIVE))
+                    .requestedBy(message);
+        }
+    }
+
+    /** Returns an observer that reports a node's disk writes as calls, except for those of a logger. */
+    public NodeDisk.Observer writesOf(Node node) {
+        return new NodeDisk.Observer() {
+            private int attempt;
+
+            @Override
+            public void attemptsWrite() {
+                attempt = countInStep(node);
+            }
+
+            @Override
+            public void completed(DiskPoint.Operation operation, String name) {
+                DiskPoint point = new DiskPoint(operation, countInStep(operation));
+                Note.Site site = sites.get();
+                int number = countInStep(List.of(site, name));
+                if (number <= WRITES_PER_LINE && !LOGGER_METHODS.contains(site.callee())) {
+                    add(node, null, new CallPurpose(name + (number > 1 ? " #" + number : ""), CallPurpose.Consequence.VISIBLE),
+                            new Call.DiskWrite(point, lastWrite, attempt));
+                }
+                lastWrite = point;
+            }
+        };
+    }
+
+    private int countInStep(Object key) {
+        if (step != history.steps()) {
+            step = history.steps();
+            countsInStep.clear();
+            lastWrite = null;
+        }
+        return countsInStep.merge(key, 1, Integer::sum);
+    }
+
+    /** Reports that a server waits this long for a silent node before it hands the node's work to another. */
+    public void holdsSession(Node node, Duration timeout) {
+        sessionNanos.merge(node, timeout.toNanos(), Math::max);
+    }
+
+    /** Returns a node's longest {@linkplain #holdsSession session timeout}, or 0. */
+    public long sessionNanos(Node node) {
+        return sessionNanos.getOrDefault(node, 0L);
+    }
+}

@@ -1,0 +1,35 @@
+package dev.heddle.harness.call;
+
+import java.util.regex.Pattern;
+
+/**
+ * The purpose of a call, without the values that differ between requests.
+ *
+ * @param text a short name, such as {@code insert into orders} or {@code POST /charges/*}
+ */
+public record CallPurpose(String text, Consequence consequence) {
+    private static final Pattern ARGUMENTS = Pattern.compile("(?s)\\s*[(\\[{\"?=].*");
+    private static final Pattern ID = Pattern.compile("(?<![\\w-])(?!v\\d/)[\\w-]*\\d[\\w-]*");
+    private static final Pattern READ =
+            Pattern.compile("(?i)(\\w+\\.)?(get|head|query|read|replay|load|find|login)");
+
+    /** The effect that a call has on its peer. Faults at the first kind are the most likely to expose a bug. */
+    public enum Consequence {
+        /** A change that others can see, such as a commit. */
+        VISIBLE,
+        /** A change that a later call completes, or a message whose effect is unknown. */
+        TENTATIVE,
+        NONE
+    }
+
+    /** Returns the purpose of a request with the given text. Its verb suggests whether it changes anything. */
+    public static CallPurpose of(String request) {
+        return new CallPurpose(withoutIds(ARGUMENTS.matcher(request).replaceFirst("")),
+                READ.matcher(request).lookingAt() ? Consequence.NONE : Consequence.VISIBLE);
+    }
+
+    /** Replaces each word that contains a digit with an asterisk. */
+    public static String withoutIds(String text) {
+        return ID.matcher(text).replaceAll("*");
+    }
+}

@@ -1,0 +1,132 @@
+package dev.heddle.harness.sweep;
+
+import dev.heddle.harness.call.CallPurpose;
+import dev.heddle.harness.call.CallSite;
+import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.sweep.SweepContext.Span;
+import dev.heddle.harness.world.World;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The calls, timers and replies of one phase, and the rule that tells from them when the system is quiet. */
+final class Observations {
+    /** @param kind the timer's owner without numbers, and the order of magnitude of its delay */
+    record SetTimer(Timer timer, String kind) {}
+
+    final List<Sighting> calls = new ArrayList<>();
+    final List<Sighting> open = new ArrayList<>();
+    final List<SetTimer> timers = new ArrayList<>();
+    int requests;
+    int openRequests;
+    long lastRequestNanos;
+    long endNanos;
+
+    /** The time of the last call from a site that had not called before, or of the last slow reply. */
+    long lastNewsNanos;
+
+    private final SweepContext context;
+    final Baseline baseline;
+    private final Map<CallSite, Long> lastCallNanos = new HashMap<>();
+    private final Set<Integer> unanswered = new HashSet<>();
+    private int createdRead;
+    private int clientEventsRead;
+    private long activeNanos;
+
+    Observations(SweepContext context, Baseline baseline) {
+        this.context = context;
+        this.baseline = baseline;
+        createdRead = context.world().history().size();
+        clientEventsRead = context.world().clients().size();
+        lastRequestNanos = context.world().nowNanos();
+    }
+
+    void add(Sighting seen) {
+        calls.add(seen);
+        open.add(seen);
+        if (lastCallNanos.put(seen.site(), seen.nanos()) == null) {
+            lastNewsNanos = seen.nanos();
+        }
+        if (!baseline.polls.contains(seen.site())) {
+            activeUntil(seen.nanos());
+        }
+    }
+
+    void requested(long nanos) {
+        requests++;
+        lastRequestNanos = nanos;
+        activeUntil(nanos);
+    }
+
+    /** Records that the system has work to do until the given time, which may be in the future. */
+    void activeUntil(long nanos) {
+        activeNanos = Math.max(activeNanos, nanos);
+    }
+
+    /** Reads the timers and the client events of the last step. */
+    void update(World world) {
+        endNanos = world.nowNanos();
+        open.removeIf(this::closes);
+        for (List<Pending> created = world.history().created(); createdRead < created.size(); createdRead++) {
+            if (created.get(createdRead) instanceof Timer timer && timer.isOfApplication() && !timer.isPeriodic()
+                    && !timer.owner().isInBlackBox()) {
+                add(timer, timer.deadlineNanos() - world.nowNanos());
+            }
+        }
+        for (; clientEventsRead < world.clients().size(); clientEventsRead++) {
+            ClientEvent event = world.clients().get(clientEventsRead);
+            if (event instanceof ClientEvent.Replied) {
+                unanswered.remove(event.operation());
+            } else {
+                unanswered.add(event.operation());
+            }
+            openRequests = unanswered.size();
+        }
+    }
+
+    private boolean closes(Sighting seen) {
+        if (seen.call().isOpen()) {
+            return false;
+        } else if (endNanos - seen.nanos() > context.nanos(Span.GAP)) {
+            lastNewsNanos = endNanos;
+            activeUntil(baseline.polls.contains(seen.site()) ? 0 : endNanos);
+        }
+        return true;
+    }
+
+    private void add(Timer timer, long delayNanos) {
+        // A shorter timer fires before the system can seem quiet.
+        if (delayNanos > context.nanos(Span.CALM)) {
+            timers.add(new SetTimer(timer,
+                    CallPurpose.withoutIds(timer.owner().name()) + " " + Long.highestOneBit(delayNanos)));
+        }
+    }
+
+    /** Returns the time from which the system is quiet if nothing else happens, unless it {@link #awaitsMore}. */
+    long quietNanos() {
+        long quietNanos = activeNanos + Math.max(context.nanos(Span.CALM), baseline.longestGapNanos)
+                + context.nanos(Span.GAP);
+        return openRequests > 0 && baseline.repliesToRequests
+                ? Math.max(quietNanos, lastRequestNanos + context.nanos(Span.OUTAGE))
+                : quietNanos;
+    }
+
+    /** Returns true if a reply or a poll is outstanding, or a timer that may start a retry is due before a time. */
+    boolean awaitsMore(long limitNanos) {
+        for (SetTimer set : timers) {
+            Timer timer = set.timer;
+            if (timer.armed() && timer.deadlineNanos() < limitNanos && !baseline.routineTimers.contains(set.kind)) {
+                activeUntil(timer.deadlineNanos());
+                if (System.getenv("SW") != null) System.err.println("   timer " + timer.owner() + " " + timer.text() + " " + (timer.deadlineNanos() - endNanos) / 1e9);
+                return true;
+            }
+        }
+        return open.stream().anyMatch(seen -> !baseline.unanswered.contains(seen.site()))
+                || baseline.frequentPolls.stream().anyMatch(poll -> lastCallNanos.getOrDefault(poll, 0L) < activeNanos);
+    }
+}

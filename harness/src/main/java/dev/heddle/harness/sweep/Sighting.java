@@ -1,0 +1,17 @@
+package dev.heddle.harness.sweep;
+
+import dev.heddle.harness.call.Call;
+import dev.heddle.harness.call.CallSite;
+
+/**
+ * A call, with the circumstances in which an execution made it.
+ *
+ * @param step the number of the last step, up to the call's own, before which a fault was possible; -1 if none
+ * @param requests the number of requests that the phase had sent
+ * @param recovery the stage of recovery that caused the call, or null if the call needs no fault
+ */
+record Sighting(Call call, long nanos, long step, int requests, Matrix.Stage recovery) {
+    CallSite site() {
+        return call.site();
+    }
+}

@@ -1,0 +1,189 @@
+package dev.heddle.harness.sweep;
+
+import dev.heddle.harness.call.Call;
+import dev.heddle.harness.delivery.SimulatedTime;
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.event.Intervention;
+import dev.heddle.harness.fault.CallFault;
+import dev.heddle.harness.host.NodeProcess;
+import dev.heddle.harness.sweep.Matrix.CellStatus;
+import dev.heddle.harness.sweep.SweepContext.Deadline;
+import dev.heddle.harness.sweep.SweepContext.Span;
+import dev.heddle.harness.world.World;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * The strategy that sends a trial's requests, injects its faults, and waits until the system is quiet again. After a
+ * fresh start, it repeats the survey exactly until the first fault, so that fault is certain to find its call.
+ */
+final class TrialPhase {
+    final Observations seen;
+
+    private final SweepContext context;
+    private final World world;
+    private final FaultTrial trial;
+    private final IntFunction<Action> requests;
+    private final List<Injector> injectors;
+    private final boolean fresh;
+
+    private Deadline end;
+    private Deadline nextRequest;
+    private int injected;
+    private long steps;
+    private long lastOpenStep = -1;
+    private long earliestNanos;
+    private boolean quiet;
+
+    /** @param requests returns the request with the given 0-based number, or null if it cannot be sent */
+    TrialPhase(SweepContext context, Baseline baseline, FaultTrial trial, IntFunction<Action> requests) {
+        this.context = context;
+        this.trial = trial;
+        this.requests = requests;
+        world = context.world();
+        fresh = world.readiness().booting();
+        seen = new Observations(context, baseline);
+        injectors = trial.faults().stream().map(fault -> new Injector(fault, context)).toList();
+        world.port().calls().listen(this::see, isSurvey());
+    }
+
+    private boolean isSurvey() {
+        return fresh && injectors.isEmpty();
+    }
+
+    private void see(Call call) {
+        Sighting sighting = new Sighting(call, world.nowNanos(), lastOpenStep, seen.requests,
+                injected == 0 ? null : injectors.get(0).recoveryThatCauses(call, seen.baseline));
+        seen.add(sighting);
+        if (seen.requests >= trial.requests()) {
+            injectors.forEach(injector -> injector.see(sighting));
+        }
+    }
+
+    /** Sets the time span of this phase. The system must be ready. */
+    void begin(long nanos, Deadline latestEnd) {
+        end = latestEnd;
+        earliestNanos = nanos;
+        nextRequest = context.after(fresh ? Span.OUTAGE : Span.GAP, nanos);
+        seen.lastNewsNanos = nanos;
+        seen.lastRequestNanos = nanos;
+        seen.activeUntil(nanos);
+    }
+
+    boolean hasBegun() {
+        return end != null;
+    }
+
+    /** Returns the next action, or null if the phase is over at {@link Observations#endNanos}. */
+    Action choose() {
+        seen.update(world);
+        steps++;
+        long nowNanos = Math.max(earliestNanos, world.nowNanos());
+        long nextNanos = world.time().nextNanos();
+        if (nowNanos >= nextNanos) {
+            return world.time().next();
+        }
+        lastOpenStep = steps;
+        long limitNanos = Math.min(nextNanos, end.dueNanos(world));
+        Action action = nowNanos < limitNanos ? perturbation(nowNanos, limitNanos) : null;
+        if (action != null) {
+            return action;
+        }
+        quiet = seen.quietNanos() < limitNanos && isOver();
+        long overNanos = quiet ? seen.quietNanos() : end.dueNanos(world);
+        if (overNanos >= nextNanos) {
+            return world.time().next();
+        }
+        seen.endNanos = soon(Math.max(nowNanos, overNanos), nextNanos);
+        world.port().calls().listen(call -> {}, false);
+        return null;
+    }
+
+    /** Returns a request, repair or fault that is due between the given times, or null. */
+    private Action perturbation(long fromNanos, long limitNanos) {
+        while (seen.requests < trial.requests() && requestNanos() < limitNanos) {
+            long nanos = soon(Math.max(fromNanos, requestNanos()), limitNanos);
+            Action request = requests.apply(seen.requests);
+            seen.requested(nanos);
+            nextRequest = context.after(Span.GAP, nanos);
+            if (request != null) {
+                return at(nanos, request);
+            }
+        }
+        for (Injector injector : injectors) {
+            if (injector.repairNanos() < limitNanos) {
+                return at(soon(Math.max(fromNanos, injector.repairNanos()), limitNanos), injector.repair());
+            }
+        }
+        return injected < injectors.size() ? fault(fromNanos, limitNanos) : null;
+    }
+
+    private Action fault(long fromNanos, long limitNanos) {
+        // A fault that began long before a timer's step could be over by then.
+        long nanos = soon(trial.faults().get(injected).injection().moment() == CallFault.Moment.STEP
+                ? Math.max(fromNanos, limitNanos - SimulatedTime.STALL_NANOS) : fromNanos, limitNanos);
+        Action fault = injectors.get(injected).injectBefore(steps, nanos);
+        if (fault == null) {
+            return null;
+        }
+        injectors.subList(0, injected).forEach(earlier -> earlier.repairSoon(nanos));
+        long noticedNanos = injectors.get(injected++).noticedNanos();
+        seen.activeUntil(noticedNanos);
+        if (context.allowsRounds()) {
+            end = new Deadline(Math.max(end.nanos(), noticedNanos + 2 * context.nanos(Span.OUTAGE)), end.deliveries());
+        }
+        return at(nanos, fault);
+    }
+
+    /** Returns the time of the next request. The first one waits until the startup makes no new calls. */
+    private long requestNanos() {
+        long calmNanos = seen.lastNewsNanos + context.nanos(Span.CALM);
+        return fresh && seen.requests == 0 && calmNanos < world.time().nextNanos()
+                && allServe() && seen.open.isEmpty()
+                ? Math.min(calmNanos, nextRequest.dueNanos(world))
+                : nextRequest.dueNanos(world);
+    }
+
+    /** Returns true if there is no more reason to wait. After other trials, a call that has not come is given up. */
+    private boolean isOver() {
+        return !isSurvey() && seen.requests == trial.requests() && (!fresh || injected == injectors.size())
+                && allServe() && !seen.awaitsMore(end.nanos());
+    }
+
+    private boolean allServe() {
+        return world.nodes().stream().allMatch(
+                node -> node.isServer() || !(node.handle() instanceof NodeProcess process) || process.isServing());
+    }
+
+    /** Returns a round time shortly after the given one. */
+    private long soon(long nanos, long limitNanos) {
+        return SimulatedTime.roundest(nanos, Math.min(limitNanos, nanos + context.nanos(Span.GAP) / 2));
+    }
+
+    private Action at(long nanos, Action action) {
+        seen.activeUntil(nanos);
+        return new Intervention(nanos - World.EPOCH_NANOS, action);
+    }
+
+    /** Returns false if the phase was ended by its limits. */
+    boolean endedQuietly() {
+        return quiet;
+    }
+
+    /** Returns the trial's status if no property is violated. Call it before the recovery phase clears the faults. */
+    CellStatus status() {
+        if (injected < injectors.size()) {
+            return CellStatus.NOT_REACHED;
+        } else if (injected > 0 && !injectors.get(injected - 1).hadEffect()) {
+            return CellStatus.NO_EFFECT;
+        }
+        return injectors.stream().allMatch(injector -> injector.noticedNanos() <= end.nanos())
+                ? CellStatus.PASSED : CellStatus.UNDECIDED;
+    }
+
+    /** Returns the faults that have been injected, as in a schedule. */
+    String events() {
+        return injectors.stream().limit(injected).map(Injector::line).collect(Collectors.joining("; "));
+    }
+}

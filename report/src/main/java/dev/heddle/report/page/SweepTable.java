@@ -1,0 +1,65 @@
+package dev.heddle.report.page;
+
+import static dev.heddle.report.page.Document.escaped;
+
+import dev.heddle.harness.fault.CallFault;
+import dev.heddle.harness.sweep.Matrix;
+import dev.heddle.harness.sweep.Matrix.Cell;
+import dev.heddle.harness.sweep.Matrix.CellStatus;
+import dev.heddle.harness.sweep.Matrix.Row;
+import dev.heddle.harness.sweep.Matrix.Stage;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The matrix of a sweep on the summary page: a row for each call, and a column for each fault. */
+public record SweepTable(Matrix matrix) implements Section {
+    @Override
+    public String title() {
+        return "Fault sweep";
+    }
+
+    @Override
+    public String body() {
+        StringBuilder html = new StringBuilder("<p>" + escaped(matrix.summary()) + ".</p><p class=\"sweep quiet\">");
+        Stream.of(CellStatus.values()).filter(status -> matrix.count(status) > 0)
+                .forEach(status -> html.append(mark(status, "")).append(' ').append(status.words()).append(" &emsp;"));
+        html.append("An empty cell means that no tolerated fault makes the call fail this way.</p>");
+        html.append("<div class=\"wide\"><table class=\"sweep\">");
+        matrix.rows().stream().map(Row::stage).distinct().forEach(stage -> html.append(rowsOf(stage)));
+        return html.append("</table></div>").toString();
+    }
+
+    private String rowsOf(Stage stage) {
+        StringBuilder html = new StringBuilder("<tbody><tr><th scope=\"col\">Calls " + stage.words() + "</th>");
+        Stream.concat(Stream.of("source"), matrix.faults().stream().map(CallFault::words))
+                .forEach(column -> html.append("<th scope=\"col\">").append(column).append("</th>"));
+        html.append("</tr>");
+        matrix.rows().stream().filter(row -> row.stage() == stage).forEach(row -> html.append(row(row)));
+        return html.append("</tbody>").toString();
+    }
+
+    private String row(Row row) {
+        Map<CallFault, String> marks = matrix.cells().stream().filter(cell -> cell.row().equals(row))
+                .collect(Collectors.toMap(Cell::fault, cell -> mark(cell.status(), cell.events())));
+        return "<tr><th scope=\"row\">" + escaped(row.site().words()) + "</th><td class=\"quiet\">"
+                + (row.source().isEmpty() ? "a library" : escaped(row.source())) + "</td>"
+                + matrix.faults().stream().map(fault -> "<td>" + marks.getOrDefault(fault, "") + "</td>")
+                        .collect(Collectors.joining())
+                + "</tr>";
+    }
+
+    private static String mark(CellStatus status, String events) {
+        String symbol = switch (status) {
+            case NOT_TRIED -> "&hellip;";
+            case EXCLUDED -> "&ndash;";
+            case NOT_REACHED -> "&empty;";
+            case NO_EFFECT -> "=";
+            case UNDECIDED -> "?";
+            case PASSED -> "&check;";
+            case FAILED -> "&cross;";
+        };
+        return "<span role=\"img\" data-status=\"%s\" title=\"%s\">%s</span>"
+                .formatted(status, escaped(status.words() + (events.isEmpty() ? "" : ": " + events)), symbol);
+    }
+}

@@ -1,0 +1,145 @@
+package dev.heddle.cases;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.heddle.api.Fault;
+import dev.heddle.api.HttpReply;
+import dev.heddle.api.ProcessScenario;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
+import dev.heddle.api.http.HttpService;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Small services whose bugs need a fault at one particular call. */
+public final class SweptServices {
+    private SweptServices() {}
+
+    /** A service that keeps all that it is sent. */
+    public interface Ledger {
+        CompletionStage<Boolean> book(String entry);
+
+        List<String> entries();
+    }
+
+    private record MemoryLedger(List<String> entries) implements Ledger {
+        @Override
+        public CompletionStage<Boolean> book(String entry) {
+            return CompletableFuture.completedFuture(entries.add(entry));
+        }
+    }
+
+    private static void serve(Consumer<String> handler) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
+        server.createContext("/", exchange -> {
+            handler.accept(exchange.getRequestURI().getPath());
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        server.start();
+    }
+
+    /** Returns a service that must never book the entry "wrong". */
+    private static ProcessScenario booking(Function<Ledger, Consumer<String>> start) {
+        var ledger = Scenario.fake(Ledger.class, () -> new MemoryLedger(new ArrayList<>()));
+        return Scenario.processes(1, () -> serve(start.apply(ledger.client()))).uses(ledger)
+                .clientsSend(rng -> "POST /" + rng.number())
+                .never("wrong-entry", s -> s.of(ledger).entries().contains("wrong"))
+                .tolerates(Fault.SERVICE);
+    }
+
+    static Scenario lateRetry() {
+        return booking(ledger -> id -> ledger.book(id).exceptionallyComposeAsync(lost -> ledger.book("wrong"),
+                CompletableFuture.delayedExecutor(50, TimeUnit.SECONDS)));
+    }
+
+    static Scenario lateCall() {
+        return booking(ledger -> id -> CompletableFuture.delayedExecutor(20, TimeUnit.SECONDS)
+                .execute(() -> ledger.book(id).exceptionallyCompose(lost -> ledger.book("wrong"))));
+    }
+
+    static Scenario secondRetry() {
+        return booking(ledger -> id -> ledger.book(id)
+                .exceptionallyCompose(lost -> ledger.book(id))
+                .exceptionallyCompose(lost -> ledger.book("wrong")));
+    }
+
+    /** Makes two calls, and goes wrong if the second fails, or with the bug "leak" only after two failures. */
+    static Scenario twoCalls(Setup setup) {
+        int tolerated = setup.bug("leak", "each failure leaks a permit") ? 1 : 0;
+        return booking(ledger -> {
+            AtomicInteger failures = new AtomicInteger();
+            return id -> ledger.book(id).exceptionally(lost -> failures.incrementAndGet() > 0)
+                    .thenCompose(done -> ledger.book(id))
+                    .exceptionallyCompose(lost -> ledger.book(failures.get() >= tolerated ? "wrong" : id));
+        });
+    }
+
+    static Scenario staysBroken() {
+        return booking(ledger -> {
+            AtomicInteger failures = new AtomicInteger();
+            return id -> ledger.book(failures.get() > 0 ? "wrong" : id)
+                    .exceptionally(lost -> failures.incrementAndGet() > 0);
+        });
+    }
+
+    static Scenario migration() {
+        return booking(ledger -> {
+            ledger.book("schema").exceptionallyCompose(lost -> ledger.book("wrong"));
+            return id -> {};
+        });
+    }
+
+    static Scenario migrationBeforeReady() {
+        var ledger = Scenario.fake(Ledger.class, () -> new MemoryLedger(new ArrayList<>()));
+        return Scenario.processes(1, () -> {
+            ledger.client().book("schema").thenRun(() -> ledger.client().entries().add("ready"));
+            serve(ledger.client()::book);
+        }).uses(ledger).clientsSend(rng -> "POST /1").maxCommands(2).tolerates(Fault.SERVICE, Fault.SLOW_SERVICE)
+                .readyWhen(s -> s.of(ledger).entries().contains("ready"))
+                .always("within-command-limit", s -> s.of(ledger).entries().size() <= 4);
+    }
+
+    static Scenario overwritesFile() {
+        return Scenario.processes(1, () -> {
+            Path file = Path.of("last-id");
+            if (Files.exists(file) && Files.size(file) == 0) {
+                throw new AssertionError("the file is empty");
+            }
+            serve(id -> {
+                try {
+                    Files.writeString(file, id);
+                } catch (IOException tolerated) {
+                    return;
+                }
+            });
+        }).clientsSend(rng -> "POST /" + rng.number()).tolerates(Fault.CRASH);
+    }
+
+    static Scenario correct() {
+        return Scenario.processes(1, () -> serve(id -> {
+            try {
+                URLConnection connection = URI.create("http://rates.example.com" + id).toURL().openConnection();
+                connection.setConnectTimeout(1000);
+                connection.setReadTimeout(1000);
+                connection.getInputStream().close();
+            } catch (IOException tolerated) {
+                return;
+            }
+        })).uses(HttpService.of("http://rates.example.com", call -> new HttpReply(200, "1.08")))
+                .clientsSend(rng -> "POST /" + rng.number())
+                .tolerates(Fault.SERVICE, Fault.SLOW_SERVICE, Fault.HANG, Fault.HTTP_ERROR, Fault.CRASH, Fault.PAUSE,
+                        Fault.SHUTDOWN);
+    }
+}

@@ -1,0 +1,104 @@
+package dev.heddle.cli.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.cli.CliRun;
+import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The sweep finds bugs at particular calls, and a pass shows what it has tried. */
+@Tag("long")
+class SweepTest {
+    @TempDir
+    private Path out;
+
+    private String fuzz(String scenario, int exit, String options) {
+        CliRun run = CliRun.fuzzCase("SweptServices#" + scenario, out, "--no-minimize " + options);
+        assertEquals(exit, run.exit(), run::toString);
+        return run.out().replaceAll("SweptServices.java:\\d+", "_");
+    }
+
+    private static String line(String output, String prefix) {
+        return output.lines().filter(line -> line.startsWith(prefix)).findFirst().orElse(output)
+                .substring(prefix.length());
+    }
+
+    private String file(String name) throws IOException {
+        try (Stream<Path> files = Files.walk(out)) {
+            return Files.readString(files.filter(file -> file.endsWith(name)).findFirst().orElseThrow());
+        }
+    }
+
+    private List<String> foundEvents() throws IOException {
+        return file("found.schedule").lines().filter(line -> line.startsWith("at ")).map(line -> line.split(" ")[2])
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lateRetry, command fail-call end", "lateCall, command fail-call end", "migration, fail-call end",
+        "twoCalls, command fail-call end", "staysBroken, command fail-call settle next command end"})
+    void aFailureIsFoundWithoutTheEarlierTrials(String scenario, String events) throws IOException {
+        String output = fuzz(scenario, ExitCode.VIOLATION, "--executions 1");
+        assertEquals("sweep, 'lost after' at n*: Ledger.book (_)", line(output, "search profile: "));
+        assertEquals(List.of(events.split(" ")), foundEvents());
+    }
+
+    @Test
+    void aFailureThatNeedsAnEarlierTrialIsReportedWithIt() throws IOException {
+        String output = fuzz("twoCalls", ExitCode.VIOLATION, "--executions 1 --bug leak");
+        assertTrue(line(output, "search profile: ").endsWith("after other trials"), output);
+        assertEquals(2, Collections.frequency(foundEvents(), "fail-call"));
+    }
+
+    @Test
+    void aRetryGetsASecondFaultEvenInAShardThatLacksTheFirst() throws IOException {
+        fuzz("secondRetry", ExitCode.VIOLATION, "--executions 2 --shard 2/2");
+        assertEquals(List.of("command", "fail-call", "fail-call", "end"), foundEvents());
+    }
+
+    @Test
+    void aCrashHitsTheMiddleOfAFileWrite() {
+        assertEquals("sweep, 'crash after' at n*: create a file (_)",
+                line(fuzz("overwritesFile", ExitCode.VIOLATION, "--executions 1"), "search profile: "));
+    }
+
+    @Test
+    void eachWriteOfAStepCanFail() {
+        assertEquals("3 calls, failing in 1 way: all 3 trials passed",
+                line(fuzz("overwritesFile", ExitCode.OK, "--executions 1 --faults storage"), "sweep: "));
+    }
+
+    @Test
+    void aPassShowsTheSameMatrixForAnyNumberOfWorkers() throws IOException {
+        String summary = line(fuzz("correct", ExitCode.OK, "--executions 8"), "sweep: ");
+        assertTrue(summary.startsWith("1 call, failing in 12 ways: all 12 trials passed"), summary);
+        assertTrue(file("index.html").contains("title=\"passed: error-after n1 -&gt; rates 503\""));
+        CliRun parallel = CliRun.withTestClasses("fuzz", "dev.heddle.cases.SweptServices#correct", "--seed=1",
+                "--executions=8", "--jobs=3", "--out=" + out);
+        assertEquals(summary, line(parallel.out(), "sweep: "));
+    }
+
+    @Test
+    void aShortSearchSaysHowFarItGot() {
+        String json = fuzz("correct", ExitCode.OK, "--executions 1 --json");
+        assertTrue(json.contains("4 of 12 trials passed, 8 not tried yet") && json.contains("\"notTried\":8"), json);
+        assertTrue(fuzz("correct", ExitCode.OK, "--executions 1 --trials 0 --json").contains("\"sweep\":null"));
+    }
+
+    @Test
+    void theScenariosLimitsHold() {
+        assertEquals("2 calls, failing in 2 ways: 2 of 4 trials passed, 2 before readyWhen",
+                line(fuzz("migrationBeforeReady", ExitCode.OK, "--executions 1 --commands 2"), "sweep: "));
+    }
+}
