@@ -21,7 +21,7 @@ public final class ExecutionProfiler {
     private static final long UNSAMPLED_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The sampled time that makes an execution slow. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(20);
-    /** The sampled time after which the report no longer waits for the execution to end. */
+    /** The age after which the report no longer waits for the execution to end. */
     private static final long OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Consumer<String> notes;
@@ -52,17 +52,14 @@ public final class ExecutionProfiler {
             return execution.get();
         } finally {
             running.remove(profiled);
-            profiled.reportAfter(SLOW_NANOS, "an execution took");
+            profiled.reportIfSlow("an execution took");
         }
     }
 
     /** Samples all running executions. Must be called several times a second. */
     public void sample() {
         if (!reported.get()) {
-            for (ProfiledExecution execution : running) {
-                execution.sample();
-                execution.reportAfter(OVERDUE_NANOS, "an execution has been running for");
-            }
+            running.forEach(ProfiledExecution::sample);
         }
     }
 
@@ -92,10 +89,13 @@ public final class ExecutionProfiler {
                 samples.add(owner == null ? "the properties and Heddle" : owner.name(), stack);
                 sampledNanos += Math.min(gapNanos, ThreadSample.LONGEST_GAP_NANOS);
             }
+            if (lastNanos - startNanos >= OVERDUE_NANOS) {
+                reportIfSlow("an execution has been running for");
+            }
         }
 
-        synchronized void reportAfter(long limitNanos, String activity) {
-            if (sampledNanos >= limitNanos && reported.compareAndSet(false, true)) {
+        synchronized void reportIfSlow(String activity) {
+            if (sampledNanos >= SLOW_NANOS && reported.compareAndSet(false, true)) {
                 notes.accept(activity + " " + TimeUnit.NANOSECONDS.toSeconds(lastNanos - startNanos) + " s; "
                         + samples.describeHotSpot());
             }
