@@ -65,7 +65,8 @@ class NarratorTest {
                 Replayer right = new Replayer(withoutBug, withoutBug.invariants(), schedule.header())) {
             Outcome outcome = own.strict(schedule, StepListener.NONE).outcome();
             return Narrator.tell(replays(own), replays(right), schedule,
-                    assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation(), Map.of()).explanation();
+                    assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation(), Map.of())
+                    .explanation();
         }
     }
 
