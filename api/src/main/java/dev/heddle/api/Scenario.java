@@ -187,7 +187,7 @@ public sealed interface Scenario permits ScenarioBuilder {
      * and faults, limited by {@link #runsFor} and {@link #maxCommands}. Then faults stop, the system recovers, and the
      * properties with a deadline are checked. The next round continues with the same nodes and data, and properties
      * keep their monitor states. The default is 3 with a {@link #server} such as Kafka, and otherwise 1. Needs
-     * simulated time.
+     * simulated time. The fault sweep uses as many rounds as it needs, unless you set this to 1.
      *
      * @throws IllegalArgumentException if the number is not positive
      */

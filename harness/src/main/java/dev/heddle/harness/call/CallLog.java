@@ -78,7 +78,8 @@ public final class CallLog {
                 new CallSite(CallSite.roleOf(caller), CallSite.roleOf(peer), purpose, sites.get().location()),
                 new Call.Parties(caller.name(), peer == null ? null : peer.name(), write),
                 trigger == null || context.nowNanos() - trigger.nanos > TRIGGER_NANOS ? "" : trigger.location);
-        if (listener != null && caller.up() && (!caller.isServer() || caller.isClient())) {
+        boolean toApplication = peer != null && !peer.isServer();
+        if (listener != null && caller.up() && (caller.isClient() ? toApplication : !caller.isServer())) {
             listener.accept(call);
         }
         return call;
@@ -94,8 +95,8 @@ public final class CallLog {
         if (listener != null && pending instanceof Message message && !(message instanceof Packet)
                 && message.from().node() != null && message.from().node() != message.to().node()
                 && !message.isProtocol() && !message.isInternal()) {
-            add(message.from().node(), message.to().node(), new CallPurpose(message.kind(), CallPurpose.Consequence.TENTATIVE))
-                    .requestedBy(message);
+            add(message.from().node(), message.to().node(),
+                    new CallPurpose(message.kind(), CallPurpose.Consequence.TENTATIVE)).requestedBy(message);
         }
     }
 
@@ -115,7 +116,8 @@ public final class CallLog {
                 Note.Site site = sites.get();
                 int number = countInStep(List.of(site, name));
                 if (number <= WRITES_PER_LINE && !LOGGER_METHODS.contains(site.callee())) {
-                    add(node, null, new CallPurpose(name + (number > 1 ? " #" + number : ""), CallPurpose.Consequence.VISIBLE),
+                    String numbered = name + (number > 1 ? " #" + number : "");
+                    add(node, null, new CallPurpose(numbered, CallPurpose.Consequence.VISIBLE),
                             new Call.DiskWrite(point, lastWrite, attempt));
                 }
                 lastWrite = point;

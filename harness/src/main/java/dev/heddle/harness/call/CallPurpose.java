@@ -1,5 +1,6 @@
 package dev.heddle.harness.call;
 
+import dev.heddle.harness.secret.Secrets;
 import java.util.regex.Pattern;
 
 /**
@@ -20,6 +21,10 @@ public record CallPurpose(String text, Consequence consequence) {
         /** A change that a later call completes, or a message whose effect is unknown. */
         TENTATIVE,
         NONE
+    }
+
+    public CallPurpose {
+        text = Secrets.mask(text);
     }
 
     /** Returns the purpose of a request with the given text. Its verb suggests whether it changes anything. */

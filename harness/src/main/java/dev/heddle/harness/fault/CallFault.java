@@ -14,6 +14,7 @@ import dev.heddle.harness.world.World;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -107,7 +108,7 @@ public enum CallFault {
 
         /** Returns the node that a node fault hits: the caller, or the called node if the caller is a client. */
         public String victim() {
-            return world.node(caller()).isClient() && peer() != null ? peer() : caller();
+            return world.node(caller()).isClient() ? peer() : caller();
         }
 
         private Action crashAt(DiskPoint point, boolean losesPower) {
@@ -132,7 +133,13 @@ public enum CallFault {
 
     /** Returns true if the fault has taken effect only if its node has restarted. */
     public boolean restartsNode() {
-        return compareTo(CRASH_BEFORE) >= 0 && this != PAUSE_BEFORE && this != PAUSE_AFTER;
+        return Set.of(CRASH_BEFORE, CRASH_AFTER, POWER_LOSS_AFTER, SHUTDOWN_BEFORE, SHUTDOWN_AFTER, UPGRADE_AFTER)
+                .contains(this);
+    }
+
+    /** Returns true if the caller gets an error, and so need not detect the fault by a timeout. */
+    public boolean isError() {
+        return Set.of(LOST_BEFORE, LOST_AFTER, ERROR_BEFORE, ERROR_AFTER).contains(this);
     }
 
     /** Returns the names of all moves that the sweep can use. */
@@ -148,7 +155,7 @@ public enum CallFault {
             case SHUTDOWN_BEFORE, SHUTDOWN_AFTER -> victim.host().isProcess();
             case UPGRADE_AFTER -> victim.deployed() != AppVersion.ONLY;
             default -> true;
-        } && (compareTo(CRASH_BEFORE) < 0 || !victim.isServer());
+        };
         return injections.stream().filter(one -> applies && enabledMoves.test(one.move) && one.moment.occursIn(call)
                 && one.fits.test(call)).findFirst();
     }

@@ -31,6 +31,8 @@ public final class Search {
     private final SearchWorkers pool;
     /** The highest execution number that a worker has taken, plus one. */
     private final AtomicLong upcoming = new AtomicLong();
+    /** The lowest number of a failure that ends the search. */
+    private final AtomicLong lastNeeded = new AtomicLong(Long.MAX_VALUE);
     /** The failure with the lowest execution number for each kind. */
     private final Map<String, FailingExecution> failures = new TreeMap<>();
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
@@ -163,8 +165,7 @@ public final class Search {
     }
 
     private boolean isSuperseded(long number) {
-        return pool.isStopped() || failures().stream()
-                .anyMatch(failing -> failing.execution() <= number && (!options.keepGoing() || ends(failing)));
+        return pool.isStopped() || lastNeeded.get() <= number;
     }
 
     private void keep(FailingExecution failing) {
@@ -178,9 +179,14 @@ public final class Search {
         if (!ends(failing) && accepted.test(failing.signature())) {
             return false;
         }
+        if (lastNeeded.get() == failing.execution()) {
+            // A batch of the sweep can have several failures, of which the first counts.
+            return false;
+        }
         boolean last = !options.keepGoing() || ends(failing);
         keep(failing);
         queue.found(failing, last);
+        lastNeeded.accumulateAndGet(last ? failing.execution() : Long.MAX_VALUE, Math::min);
         return last;
     }
 

@@ -100,13 +100,16 @@ final class Worker {
         }
 
         @Override
-        public Runnable capture(Outcome outcome, String trial) {
-            FailingExecution failing = asFailure(outcome, trial);
+        public Runnable capture(long batch, Outcome outcome, String trial) {
+            FailingExecution failing = asFailure(batch, outcome, trial);
             Tally last = tallyOfLast(failing.signature());
             return () -> {
-                boolean ended = supervisor.failures.test(failing);
-                // If the search ends here, the trial takes the place of the random execution.
-                tally = tally.plus(ended ? last : ofSweep(Matrix.EMPTY, last.statistics().signatures()));
+                if (supervisor.failures.test(failing)) {
+                    // The trial takes the place of the random execution.
+                    tally = tally.plus(last);
+                } else if (batch == current) {
+                    tally = tally.plus(ofSweep(Matrix.EMPTY, last.statistics().signatures()));
+                }
             };
         }
 
@@ -126,7 +129,7 @@ final class Worker {
     private Optional<FailingExecution> execute(long number) {
         Outcome outcome = run(new NumberedExecution(options.header().seed(), number));
         Optional<FailingExecution> failure =
-                outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(asFailure(outcome, ""));
+                outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(asFailure(current, outcome, ""));
         tally = tally.plus(tallyOfLast(failure.map(FailingExecution::signature).orElse("")));
         return failure;
     }
@@ -147,7 +150,7 @@ final class Worker {
     }
 
     /** Returns the current execution as a failure. Other threads may call this only while the worker is hung. */
-    private FailingExecution asFailure(Outcome outcome, String trial) {
+    private FailingExecution asFailure(long number, Outcome outcome, String trial) {
         Header h = options.header();
         try {
             Header own =
@@ -155,14 +158,14 @@ final class Worker {
                             .withViolation(outcome instanceof Outcome.Violated v ? v.violation().shape() : "");
             Schedule schedule = new Schedule(own, coordinator.events());
             if (!(outcome instanceof Outcome.Violated violated)) {
-                return new FailingExecution(current, outcome, schedule);
+                return new FailingExecution(number, outcome, schedule);
             }
             String step = violated.liveness() ? "" : coordinator.lastStep();
             FailureSignature signature = FailureSignature.of(violated.violation(), step, schedule);
             return new FailingExecution(
-                    current, outcome, schedule, signature.toString(), ReplayCost.of(coordinator), trial);
+                    number, outcome, schedule, signature.toString(), ReplayCost.of(coordinator), trial);
         } catch (HookError unwritable) {
-            return new FailingExecution(current, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
+            return new FailingExecution(number, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
         }
     }
 
@@ -176,7 +179,7 @@ final class Worker {
         FailingExecution bare = new FailingExecution(hasBegun() ? current : upcoming, outcome,
                 new Schedule(options.header(), List.of()));
         try {
-            return hasBegun() ? HangGuard.call(() -> asFailure(outcome, ""), () -> 1) : bare;
+            return hasBegun() ? HangGuard.call(() -> asFailure(current, outcome, ""), () -> 1) : bare;
         } catch (Exception unwritable) {
             return bare;
         } finally {

@@ -11,8 +11,9 @@ import java.time.Duration;
  * @param deliveries the maximum number of deliveries
  * @param nanos the maximum simulated time, or {@link Long#MAX_VALUE} if only deliveries count
  * @param rounds the number of {@linkplain WithRounds rounds} in simulated time
+ * @param singleRound true if exactly one round was requested, so that the sweep must not add any
  */
-public record Limits(long deliveries, long nanos, int rounds) {
+public record Limits(long deliveries, long nanos, int rounds, boolean singleRound) {
     /** The default maximum number of deliveries, for targets without a time limit. */
     public static final int DEFAULT_DELIVERIES = 500;
 
@@ -31,11 +32,16 @@ public record Limits(long deliveries, long nanos, int rounds) {
 
     /** Creates the limits of an execution with one round. */
     public Limits(long deliveries, long nanos) {
-        this(deliveries, nanos, 1);
+        this(deliveries, nanos, 1, false);
     }
 
     public Limits withRounds(int count) {
-        return new Limits(deliveries, nanos, count);
+        return new Limits(deliveries, nanos, count, count == 1);
+    }
+
+    /** Returns these limits with the rounds of others. */
+    public Limits withRoundsOf(Limits other) {
+        return new Limits(deliveries, nanos, other.rounds, other.singleRound);
     }
 
     public static Limits ofDeliveries(long deliveries) {

@@ -30,6 +30,9 @@ final class Baseline {
     /** The kinds of timer that expire without a fault, such as idle timeouts. Their calls are already known. */
     final Set<String> routineTimers = new HashSet<>();
 
+    /** The actors and threads that have a timer even if the system is idle. */
+    final Set<String> backgroundOwners = new HashSet<>();
+
     /** The longest wait for a call that a request has caused. */
     long longestGapNanos;
 
@@ -41,6 +44,7 @@ final class Baseline {
         long idleNanos = survey.lastRequestNanos + (survey.endNanos - survey.lastRequestNanos) / 2;
         survey.timers.stream().filter(set -> set.timer().armed() || set.timer().hasFired())
                 .forEach(set -> routineTimers.add(set.kind()));
+        context.world().armed().forEach(timer -> backgroundOwners.add(Observations.ownerOf(timer.owner())));
         survey.open.forEach(call -> unanswered.add(call.site()));
         repliesToRequests &= survey.openRequests == 0;
         survey.calls.stream().collect(Collectors.groupingBy(Sighting::site, LinkedHashMap::new, Collectors.toList()))

@@ -44,10 +44,12 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
 
     /** Returns this trial with one more fault, for each enabled way in which the given call can fail. */
     List<FaultTrial> extendedAt(Row row, Sighting seen, SweepContext context) {
-        return Stream.of(CallFault.values()).flatMap(fault -> fault
-                .injection(seen.call(), context.world(), context.settings()::enables).stream()
-                .map(injection -> new PlannedFault(
-                        row, fault, injection, seen.call().reply() != null, seen.step(), seen.call().parties())))
+        // Like an orchestrator, the sweep upgrades only a healthy system.
+        boolean healthy = row.stage() == Stage.REQUEST || row.stage() == Stage.POLL && seen.requests() > 0;
+        return Stream.of(CallFault.values()).filter(fault -> healthy || fault != CallFault.UPGRADE_AFTER)
+                .flatMap(fault -> fault.injection(seen.call(), context.world(), context.settings()::enables).stream()
+                        .map(injection -> new PlannedFault(row, fault, injection,
+                                seen.call().reply() != null, seen.step(), seen.call().parties())))
                 .map(added -> new FaultTrial(requests, Stream.concat(faults.stream(), Stream.of(added)).toList()))
                 .toList();
     }
@@ -61,12 +63,12 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
     }
 
     /**
-     * Returns a key that is equal for redundant trials. A cell needs one trial, except that a slow failover races with
-     * the return of the crashed node. The result of that race depends on how far the node had got.
+     * Returns the trial's cell. It does not depend on an earlier fault, except that a slow failover races with the
+     * return of the crashed node. The result of that race depends on how far the node had got.
      */
-    List<Object> key() {
+    Matrix.CellId id() {
         boolean races = last().row.stage() == Stage.FAILOVER && last().fault == CallFault.SLOW;
-        return List.of(untried().key(), (races ? faults.get(0) : last()).row);
+        return new Matrix.CellId(last().row, last().fault, races ? "crash at call " + faults.get(0).row.position() : "");
     }
 
     PlannedFault last() {
@@ -98,12 +100,8 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
         return last().fault.rank() + 2 * (row.site().purpose().consequence().ordinal() + stage);
     }
 
-    Cell cell(CellStatus status, String events) {
-        return new Cell(last().row, last().fault, status, events);
-    }
-
     Cell untried() {
-        return cell(last().step < 0 ? CellStatus.EXCLUDED : CellStatus.NOT_TRIED, "");
+        return new Cell(id(), last().step < 0 ? CellStatus.EXCLUDED : CellStatus.NOT_TRIED, "");
     }
 
     /** Returns a one-line description. */

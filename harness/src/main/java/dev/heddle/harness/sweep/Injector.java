@@ -120,7 +120,7 @@ final class Injector {
 
     /** Returns the time by which the system has noticed the fault. */
     long noticedNanos() {
-        boolean instant = plan.fault().compareTo(CallFault.SLOW) < 0 && repairAction() == null;
+        boolean instant = plan.fault().isError() && repairAction() == null;
         return injectedNanos + (instant ? 0 : durationNanos);
     }
 
@@ -138,7 +138,9 @@ final class Injector {
 
     boolean hadEffect() {
         if (plan.fault().restartsNode()) {
-            return !victim.up() || victim.incarnation() > incarnation;
+            boolean missedWrite = plan.parties().write() != null && calls.isEmpty()
+                    && (plan.fault() == CallFault.CRASH_AFTER || plan.fault() == CallFault.POWER_LOSS_AFTER);
+            return !missedWrite && (!victim.up() || victim.incarnation() > incarnation);
         } else if (plan.fault() == CallFault.SLOW) {
             return calls.stream().limit(1).flatMap(call -> Stream.of(call.request(), call.reply())).anyMatch(
                     leg -> leg != null && SimulatedTime.dueNanos(leg.step()) > injectedNanos + durationNanos / 2);

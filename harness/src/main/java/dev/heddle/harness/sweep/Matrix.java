@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 public record Matrix(List<Cell> cells) {
     public static final Matrix EMPTY = new Matrix(List.of());
 
-    private static final Comparator<Cell> ORDER = Comparator.comparing((Cell cell) -> cell.row.stage)
-            .thenComparingInt(cell -> cell.row.position).thenComparing(cell -> cell.row.toString())
-            .thenComparing(Cell::fault);
+    private static final Comparator<Cell> ORDER = Comparator.comparing((Cell cell) -> cell.row().stage)
+            .thenComparingInt(cell -> cell.row().position).thenComparing(cell -> cell.row().toString())
+            .thenComparing(Cell::fault).thenComparing(cell -> cell.id.variant);
 
     /** The reasons why the application makes a call. */
     public enum Stage {
@@ -87,10 +87,17 @@ public record Matrix(List<Cell> cells) {
         }
     }
 
+    /** @param variant tells several trials of the same call and fault apart; usually an empty string */
+    public record CellId(Row row, CallFault fault, String variant) {}
+
     /** @param events the injected faults, as in a schedule */
-    public record Cell(Row row, CallFault fault, CellStatus status, String events) {
-        List<Object> key() {
-            return List.of(row, fault);
+    public record Cell(CellId id, CellStatus status, String events) {
+        public Row row() {
+            return id.row;
+        }
+
+        public CallFault fault() {
+            return id.fault;
         }
     }
 
@@ -99,15 +106,15 @@ public record Matrix(List<Cell> cells) {
         if (other.cells.isEmpty()) {
             return this;
         }
-        Map<List<Object>, Cell> merged = new LinkedHashMap<>();
-        Stream.concat(cells.stream(), other.cells.stream()).forEach(cell -> merged.merge(cell.key(), cell,
+        Map<CellId, Cell> merged = new LinkedHashMap<>();
+        Stream.concat(cells.stream(), other.cells.stream()).forEach(cell -> merged.merge(cell.id, cell,
                 BinaryOperator.maxBy(Comparator.comparing(Cell::status).thenComparing(Cell::events))));
         return new Matrix(merged.values().stream().sorted(ORDER).toList());
     }
 
     /** Returns the part with one fault per trial, or the part with two. */
     public Matrix part(boolean secondFaults) {
-        return new Matrix(cells.stream().filter(cell -> cell.row.stage.isRecovery() == secondFaults).toList());
+        return new Matrix(cells.stream().filter(cell -> cell.row().stage.isRecovery() == secondFaults).toList());
     }
 
     public List<Row> rows() {

@@ -2,6 +2,7 @@ package dev.heddle.harness.sweep;
 
 import dev.heddle.harness.call.CallPurpose;
 import dev.heddle.harness.call.CallSite;
+import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.invariant.ClientEvent;
@@ -101,9 +102,8 @@ final class Observations {
 
     private void add(Timer timer, long delayNanos) {
         // A shorter timer fires before the system can seem quiet.
-        if (delayNanos > context.nanos(Span.CALM)) {
-            timers.add(new SetTimer(timer,
-                    CallPurpose.withoutIds(timer.owner().name()) + " " + Long.highestOneBit(delayNanos)));
+        if (delayNanos > context.nanos(Span.CALM) && delayNanos <= context.nanos(Span.BACKOFF)) {
+            timers.add(new SetTimer(timer, ownerOf(timer.owner()) + " " + Long.highestOneBit(delayNanos)));
         }
     }
 
@@ -116,17 +116,28 @@ final class Observations {
                 : quietNanos;
     }
 
-    /** Returns true if a reply or a poll is outstanding, or a timer that may start a retry is due before a time. */
-    boolean awaitsMore(long limitNanos) {
-        for (SetTimer set : timers) {
-            Timer timer = set.timer;
-            if (timer.armed() && timer.deadlineNanos() < limitNanos && !baseline.routineTimers.contains(set.kind)) {
-                activeUntil(timer.deadlineNanos());
-                if (System.getenv("SW") != null) System.err.println("   timer " + timer.owner() + " " + timer.text() + " " + (timer.deadlineNanos() - endNanos) / 1e9);
-                return true;
-            }
-        }
-        return open.stream().anyMatch(seen -> !baseline.unanswered.contains(seen.site()))
+    /** Returns the time of the last timer that may start a retry, or 0 if there is none. */
+    long retryNanos(long limitNanos) {
+        // A background thread of a library has long timers for its own purposes.
+        return timers.stream().filter(set -> set.timer.armed() && !baseline.routineTimers.contains(set.kind))
+                .filter(set -> set.timer.deadlineNanos() < limitNanos
+                        || !baseline.backgroundOwners.contains(ownerOf(set.timer.owner())))
+                .peek(set -> { if (System.getenv("SW") != null) System.err.println("   timer " + set.kind); })
+                .mapToLong(set -> set.timer.deadlineNanos()).max().orElse(0);
+    }
+
+    /** Returns the name of an actor or a thread, without numbers. */
+    static String ownerOf(Endpoint endpoint) {
+        return CallPurpose.withoutIds(endpoint.name());
+    }
+
+    boolean awaitsReply() {
+        return open.stream().anyMatch(seen -> !baseline.unanswered.contains(seen.site()));
+    }
+
+    /** Returns true if a call awaits its reply, or a poll has not resumed. */
+    boolean awaitsMore() {
+        return awaitsReply()
                 || baseline.frequentPolls.stream().anyMatch(poll -> lastCallNanos.getOrDefault(poll, 0L) < activeNanos);
     }
 }

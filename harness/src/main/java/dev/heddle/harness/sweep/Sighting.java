@@ -6,7 +6,8 @@ import dev.heddle.harness.call.CallSite;
 /**
  * A call, with the circumstances in which an execution made it.
  *
- * @param step the number of the last step, up to the call's own, before which a fault was possible; -1 if none
+ * @param step the number of the last step, up to the call's own, before which a fault was possible; -1 if
+ *     the call preceded the scenario's readiness condition
  * @param requests the number of requests that the phase had sent
  * @param recovery the stage of recovery that caused the call, or null if the call needs no fault
  */

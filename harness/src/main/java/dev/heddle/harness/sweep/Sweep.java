@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One worker's part of the sweep, which makes each distinct call fail once in each tolerated way. See Filibuster
@@ -32,7 +33,7 @@ public final class Sweep {
 
     private final List<List<FaultTrial>> batches = new ArrayList<>();
     private final List<FaultTrial> unbatched = new ArrayList<>();
-    private final Set<List<Object>> planned = new HashSet<>();
+    private final Set<Matrix.CellId> planned = new HashSet<>();
     private Baseline baseline;
 
     /** The number of batches whose second faults have been planned. */
@@ -50,7 +51,7 @@ public final class Sweep {
         boolean wantsMore();
 
         /** Captures the execution that has just failed in the described trial. Returns the action that reports it. */
-        Runnable capture(Outcome outcome, String trial);
+        Runnable capture(long batch, Outcome outcome, String trial);
 
         /** Receives the cells that the execution which has just ended decided or discovered. */
         void executed(Matrix cells);
@@ -74,7 +75,7 @@ public final class Sweep {
      */
     public boolean prepare(long number) {
         if (baseline == null || number == 0) {
-            baseline = number == 0 || findings.baseline == null ? survey(number == 0) : findings.baseline;
+            baseline = number == 0 || findings.baseline == null ? survey() : findings.baseline;
             if (baseline == null) {
                 return false;
             }
@@ -87,27 +88,19 @@ public final class Sweep {
     /** Runs the batch with the given 0-based number, if there is one. It must have been prepared. */
     public void run(long number) {
         if (plan(number)) {
-            runBatch((int) number, true);
+            runBatch((int) number);
         }
     }
 
     /** Records the calls of one request, and then those of several. Returns null if the search ends first. */
-    private Baseline survey(boolean reports) {
+    private Baseline survey() {
         Baseline recorded = new Baseline();
         for (int requests : IntStream.of(1, SweepContext.SURVEY_REQUESTS)
                 .map(wanted -> Math.min(wanted, context.maxCommands())).distinct().toArray()) {
             if (!listener.wantsMore()) {
                 return null;
             }
-            FaultTrial trial = FaultTrial.withoutFaults(requests);
-            TrialExecution execution = new TrialExecution(context, recorded, trial, any -> Optional.empty());
-            Outcome outcome = execution.run();
-            if (reports && !(outcome instanceof Outcome.Passed)) {
-                listener.capture(outcome, trial.words()).run();
-            }
-            if (execution.last().faults != null) {
-                recorded.add(execution.last().faults.seen, context);
-            }
+            runAlone(0, FaultTrial.withoutFaults(requests), recorded).ifPresent(seen -> recorded.add(seen, context));
             listener.executed(new Matrix(recorded.trials.stream().map(FaultTrial::untried).toList()));
         }
         return recorded;
@@ -115,7 +108,7 @@ public final class Sweep {
 
     private void addTrials(List<FaultTrial> trials) {
         trials.stream().filter(trial -> trial.untried().status() == CellStatus.NOT_TRIED)
-                .filter(trial -> planned.add(trial.key()))
+                .filter(trial -> planned.add(trial.id()))
                 .sorted(Comparator.comparingInt(FaultTrial::rank)).forEach(unbatched::add);
     }
 
@@ -127,7 +120,7 @@ public final class Sweep {
                 batches.add(List.copyOf(batch));
                 batch.clear();
             } else if (expanded < batches.size() && batches.get(expanded).get(0).faults().size() == 1
-                    && (findings.secondFaults.containsKey(expanded) || runBatch(expanded, false))) {
+                    && (findings.secondFaults.containsKey(expanded) || runBatch(expanded))) {
                 addTrials(findings.secondFaults.get(expanded++));
             } else {
                 return false;
@@ -136,66 +129,78 @@ public final class Sweep {
         return true;
     }
 
-    /**
-     * Runs a batch. Returns false if the search ends first.
-     *
-     * @param reports false to only find the second faults, because another worker reports the batch's failures
-     */
-    private boolean runBatch(int number, boolean reports) {
+    /** Runs a batch. Returns false if the search ends first. */
+    private boolean runBatch(int number) {
+        Batch batch = new Batch(number);
         List<FaultTrial> waiting = new ArrayList<>(batches.get(number));
-        List<FaultTrial> secondFaults = new ArrayList<>();
         while (!waiting.isEmpty() && listener.wantsMore()) {
-            FaultTrial first = take(waiting, FaultTrial::needsFreshStart).orElseGet(() -> waiting.remove(0));
-            Runnable failure = execute(first, waiting, secondFaults);
-            if (failure != null && reports) {
-                failure.run();
-            }
+            batch.execute(take(waiting, FaultTrial::needsFreshStart).orElseGet(() -> waiting.remove(0)), waiting);
         }
         if (waiting.isEmpty()) {
-            findings.secondFaults.put(number, secondFaults);
+            findings.secondFaults.put(number, batch.secondFaults);
         }
         return waiting.isEmpty();
     }
 
-    /**
-     * Runs a trial from a fresh start, followed by waiting ones. A later trial that does not pass is repeated alone,
-     * because the earlier ones may be irrelevant to its failure, or may have kept it from reaching its call.
-     *
-     * @return the action that reports a failure, or null
-     */
-    private Runnable execute(FaultTrial first, List<FaultTrial> waiting, List<FaultTrial> secondFaults) {
-        TrialExecution execution = new TrialExecution(context, baseline, located(first),
-                fits -> listener.wantsMore() ? take(waiting, fits) : Optional.empty());
-        Outcome outcome = execution.run();
-        Attempt last = execution.last();
-        Runnable failure = outcome instanceof Outcome.Passed ? null : listener.capture(outcome, last.trial.words()
-                + (execution.attempts.size() > 1 ? ", after other trials" : ""));
-        last.status = failure == null ? last.status : CellStatus.FAILED;
-        List<Matrix.Cell> cells = new ArrayList<>();
-        for (Attempt attempt : execution.attempts) {
-            cells.add(attempt.trial.cell(attempt.status, attempt.faults == null ? "" : attempt.faults.events()));
-            if (attempt.status == CellStatus.PASSED && attempt.trial.faults().size() == 1) {
-                List<FaultTrial> found = attempt.trial.secondFaults(attempt.faults.seen.calls, context);
-                secondFaults.addAll(found);
-                found.forEach(trial -> cells.add(trial.untried()));
-            }
+    private final class Batch {
+        private final int number;
+        private final List<FaultTrial> secondFaults = new ArrayList<>();
+
+        Batch(int number) {
+            this.number = number;
         }
-        listener.executed(new Matrix(cells));
-        boolean repeats = execution.attempts.size() > 1 && last.status != CellStatus.PASSED
-                && (failure == null || outcome instanceof Outcome.Violated);
-        Runnable alone = repeats ? execute(last.trial, failure == null ? waiting : List.of(), secondFaults) : null;
-        return alone != null ? alone : failure;
+
+        /**
+         * Runs a trial from a fresh start, followed by waiting ones. A later trial that does not pass is repeated
+         * alone, because the earlier ones may be irrelevant to its failure, or may have kept it from reaching its call.
+         */
+        Outcome execute(FaultTrial first, List<FaultTrial> waiting) {
+            TrialExecution execution = new TrialExecution(context, baseline, located(first),
+                    fits -> listener.wantsMore() ? take(waiting, fits) : Optional.empty());
+            Outcome outcome = execution.run();
+            Runnable report = capture(number, execution, outcome);
+            listener.executed(new Matrix(execution.attempts.stream().flatMap(this::conclude).toList()));
+            Attempt last = execution.last();
+            boolean repeats = execution.attempts.size() > 1 && last.status != CellStatus.PASSED;
+            if (repeats && outcome instanceof Outcome.Passed) {
+                execute(last.trial, waiting);
+            } else if (!repeats || !(outcome instanceof Outcome.Violated)
+                    || !execute(last.trial, List.of()).sameAs(outcome)) {
+                report.run();
+            }
+            return outcome;
+        }
+
+        /** Collects the second faults that a finished trial has revealed. Returns their cells and its own. */
+        private Stream<Matrix.Cell> conclude(Attempt attempt) {
+            List<FaultTrial> found = attempt.status != CellStatus.FAILED && attempt.trial.faults().size() == 1
+                    ? attempt.trial.secondFaults(attempt.faults.seen.calls, context) : List.of();
+            secondFaults.addAll(found);
+            return Stream.concat(Stream.of(attempt.cell()), found.stream().map(FaultTrial::untried));
+        }
+
+        /** Returns a trial whose second fault knows its step after a fresh start. That takes a run without it. */
+        private FaultTrial located(FaultTrial trial) {
+            if (trial.faults().size() == 1 || trial.last().injection().moment() != CallFault.Moment.STEP) {
+                return trial;
+            }
+            return runAlone(number, trial.withoutLast(), baseline).stream()
+                    .flatMap(seen -> trial.withoutLast().secondFaults(seen.calls, context).stream())
+                    .filter(other -> other.id().equals(trial.id())).findFirst().orElse(trial.unreachable());
+        }
     }
 
-    /** Returns a trial whose second fault knows its step after a fresh start. That takes a run without this fault. */
-    private FaultTrial located(FaultTrial trial) {
-        if (trial.faults().size() == 1 || trial.last().injection().moment() != CallFault.Moment.STEP) {
-            return trial;
-        }
-        TrialExecution rehearsal = new TrialExecution(context, baseline, trial.withoutLast(), any -> Optional.empty());
-        rehearsal.run();
-        return trial.withoutLast().secondFaults(rehearsal.last().faults.seen.calls, context).stream()
-                .filter(other -> other.untried().equals(trial.untried())).findFirst().orElse(trial.unreachable());
+    /** Runs one trial for the sake of its observations. Returns empty if the system cannot even start. */
+    private Optional<Observations> runAlone(int batch, FaultTrial trial, Baseline known) {
+        TrialExecution execution = new TrialExecution(context, known, trial, any -> Optional.empty());
+        capture(batch, execution, execution.run()).run();
+        return Optional.ofNullable(execution.last().faults).map(phase -> phase.seen);
+    }
+
+    /** Returns the action that reports the failure, if any, of the execution that has just ended. */
+    private Runnable capture(int batch, TrialExecution execution, Outcome outcome) {
+        return outcome instanceof Outcome.Passed ? () -> {} : listener.capture(batch, outcome,
+                execution.last().trial.words() + (execution.attempts.size() > 1 ? ", after other trials" : ""));
     }
 
     private static Optional<FaultTrial> take(List<FaultTrial> trials, Predicate<FaultTrial> wanted) {

@@ -32,7 +32,9 @@ public record SweepContext(Coordinator coordinator, FuzzSettings settings, long 
         /** The shortest time without calls after which a system is quiet. */
         CALM(5),
         /** The time in which a system notices a failure, unless it has a longer session timeout. */
-        OUTAGE(30);
+        OUTAGE(30),
+        /** The longest delay before a retry that a trial waits for. */
+        BACKOFF(600);
 
         private final long seconds;
 
@@ -91,7 +93,7 @@ public record SweepContext(Coordinator coordinator, FuzzSettings settings, long 
 
     /** Returns false if a recovery phase between two rounds could restart something that the scenario leaves down. */
     boolean allowsRounds() {
-        return settings.restarts()
+        return settings.restarts() && !limits().singleRound()
                 && (coordinator.target().settleMillis() > 0 || !coordinator.target().preferences().reaction().isZero());
     }
 }

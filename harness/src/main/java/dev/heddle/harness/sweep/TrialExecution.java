@@ -57,6 +57,10 @@ final class TrialExecution implements Strategy {
         private Attempt(FaultTrial trial) {
             this.trial = trial;
         }
+
+        Matrix.Cell cell() {
+            return new Matrix.Cell(trial.id(), status, faults == null ? "" : faults.events());
+        }
     }
 
     /** @param moreTrials removes and returns the next waiting trial that meets a condition */
@@ -87,9 +91,12 @@ final class TrialExecution implements Strategy {
                 attempt.status = attempt.status == null ? attempt.faults.status() : attempt.status;
                 boolean cutOff = coordinator.end() == ExecutionEnd.DELIVERY_LIMIT || !coordinator.undecided().isEmpty();
                 attempt.status = cutOff && attempt.status == CellStatus.PASSED ? CellStatus.UNDECIDED : attempt.status;
+            } else {
+                attempt.status = CellStatus.FAILED;
             }
             return outcome;
         } catch (HookError error) {
+            attempt.status = CellStatus.FAILED;
             return new Outcome.Faulty(error);
         } finally {
             context.world().readiness().firstExecution(false);

@@ -32,8 +32,10 @@ final class TrialPhase {
     private Deadline nextRequest;
     private int injected;
     private long steps;
-    private long lastOpenStep = -1;
+    private long lastOpenStep;
     private long earliestNanos;
+    private long roundEndNanos;
+    private long expectedNanos;
     private boolean quiet;
 
     /** @param requests returns the request with the given 0-based number, or null if it cannot be sent */
@@ -43,6 +45,7 @@ final class TrialPhase {
         this.requests = requests;
         world = context.world();
         fresh = world.readiness().booting();
+        lastOpenStep = context.coordinator().target().newReadiness() == null ? 0 : -1;
         seen = new Observations(context, baseline);
         injectors = trial.faults().stream().map(fault -> new Injector(fault, context)).toList();
         world.port().calls().listen(this::see, isSurvey());
@@ -64,6 +67,7 @@ final class TrialPhase {
     /** Sets the time span of this phase. The system must be ready. */
     void begin(long nanos, Deadline latestEnd) {
         end = latestEnd;
+        roundEndNanos = end.nanos();
         earliestNanos = nanos;
         nextRequest = context.after(fresh ? Span.OUTAGE : Span.GAP, nanos);
         seen.lastNewsNanos = nanos;
@@ -90,7 +94,10 @@ final class TrialPhase {
         if (action != null) {
             return action;
         }
-        quiet = seen.quietNanos() < limitNanos && isOver();
+        if (injected > 0 && seen.quietNanos() < limitNanos) {
+            awaitReactionTo(seen.retryNanos(roundEndNanos));
+        }
+        quiet = seen.quietNanos() < Math.min(nextNanos, end.dueNanos(world)) && isOver();
         long overNanos = quiet ? seen.quietNanos() : end.dueNanos(world);
         if (overNanos >= nextNanos) {
             return world.time().next();
@@ -128,12 +135,17 @@ final class TrialPhase {
             return null;
         }
         injectors.subList(0, injected).forEach(earlier -> earlier.repairSoon(nanos));
-        long noticedNanos = injectors.get(injected++).noticedNanos();
-        seen.activeUntil(noticedNanos);
-        if (context.allowsRounds()) {
-            end = new Deadline(Math.max(end.nanos(), noticedNanos + 2 * context.nanos(Span.OUTAGE)), end.deliveries());
-        }
+        awaitReactionTo(injectors.get(injected++).noticedNanos());
         return at(nanos, fault);
+    }
+
+    /** Keeps the phase open beyond an expected event, and beyond the length of a round if the scenario allows that. */
+    private void awaitReactionTo(long nanos) {
+        seen.activeUntil(nanos);
+        expectedNanos = Math.max(expectedNanos, nanos);
+        if (context.allowsRounds() && nanos < earliestNanos + 2 * context.nanos(Span.BACKOFF)) {
+            end = new Deadline(Math.max(end.nanos(), nanos + 2 * context.nanos(Span.OUTAGE)), end.deliveries());
+        }
     }
 
     /** Returns the time of the next request. The first one waits until the startup makes no new calls. */
@@ -148,7 +160,7 @@ final class TrialPhase {
     /** Returns true if there is no more reason to wait. After other trials, a call that has not come is given up. */
     private boolean isOver() {
         return !isSurvey() && seen.requests == trial.requests() && (!fresh || injected == injectors.size())
-                && allServe() && !seen.awaitsMore(end.nanos());
+                && allServe() && !seen.awaitsMore();
     }
 
     private boolean allServe() {
@@ -178,8 +190,7 @@ final class TrialPhase {
         } else if (injected > 0 && !injectors.get(injected - 1).hadEffect()) {
             return CellStatus.NO_EFFECT;
         }
-        return injectors.stream().allMatch(injector -> injector.noticedNanos() <= end.nanos())
-                ? CellStatus.PASSED : CellStatus.UNDECIDED;
+        return quiet || expectedNanos <= end.nanos() && !seen.awaitsReply() ? CellStatus.PASSED : CellStatus.UNDECIDED;
     }
 
     /** Returns the faults that have been injected, as in a schedule. */

@@ -8,6 +8,7 @@ import dev.heddle.harness.sweep.Matrix.Cell;
 import dev.heddle.harness.sweep.Matrix.CellStatus;
 import dev.heddle.harness.sweep.Matrix.Row;
 import dev.heddle.harness.sweep.Matrix.Stage;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,8 +41,11 @@ public record SweepTable(Matrix matrix) implements Section {
     }
 
     private String row(Row row) {
+        // Of several trials with the same fault, a failure is shown first, and a pass last.
         Map<CallFault, String> marks = matrix.cells().stream().filter(cell -> cell.row().equals(row))
-                .collect(Collectors.toMap(Cell::fault, cell -> mark(cell.status(), cell.events())));
+                .sorted(Comparator.comparing((Cell cell) -> cell.status() != CellStatus.FAILED)
+                        .thenComparing(Cell::status))
+                .collect(Collectors.toMap(Cell::fault, cell -> mark(cell.status(), cell.events()), (a, b) -> a));
         return "<tr><th scope=\"row\">" + escaped(row.site().words()) + "</th><td class=\"quiet\">"
                 + (row.source().isEmpty() ? "a library" : escaped(row.source())) + "</td>"
                 + matrix.faults().stream().map(fault -> "<td>" + marks.getOrDefault(fault, "") + "</td>")

@@ -33,7 +33,8 @@ class JsonMapperTest {
         SearchStatistics extent = new SearchStatistics(3, 1, 2, new TreeMap<>(Map.of(ExecutionEnd.values()[0], 2L)), 1,
                 new TreeMap<>(Map.of(new Remark(Remark.Topic.NOT_UP, "n1", "a\tb"), 2L)), Leaks.of("threads", 10, 4),
                 new TreeMap<>(Map.of("a cause", 1L)),
-                new Matrix(List.of(new Matrix.Cell(row, CallFault.SLOW, Matrix.CellStatus.PASSED, "pause n1 3s"))));
+                new Matrix(List.of(new Matrix.Cell(new Matrix.CellId(row, CallFault.SLOW, ""),
+                        Matrix.CellStatus.PASSED, "pause n1 3s"))));
         for (Tally tally : new Tally[] {Tally.NONE, new Tally(2, Long.MAX_VALUE, 4, 3, extent, 5)}) {
             assertEquals(tally, MAPPER.read(MAPPER.write(tally), Tally.class));
         }

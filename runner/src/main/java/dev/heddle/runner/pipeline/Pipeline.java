@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 public record Pipeline(BooleanSupplier stopped, Consumer<String> notes) {
     /**
-     * Runs the stages. All failures are verified first, because minimizing one may take minutes.
+     * Runs the stages. Failures are verified first, unless they defer that until they have been minimized.
      *
      * @param verified receives each failure after its verification, whatever the result
      */

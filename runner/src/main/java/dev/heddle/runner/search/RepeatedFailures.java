@@ -5,26 +5,30 @@ import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.ExecutionQueue;
 import dev.heddle.harness.fuzz.FailingExecution;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Reruns executions that failed in other processes. If any passes, the target is reported as nondeterministic. */
 public final class RepeatedFailures implements ExecutionQueue {
     private final Queue<Long> executions;
     /** The execution that each thread is running, until it reports a failure. */
     private final Map<Thread, Long> expected = new ConcurrentHashMap<>();
+    /** The failure that ends the search. Workers may skip later executions. */
+    private final AtomicLong bound = new AtomicLong(Long.MAX_VALUE);
 
     public RepeatedFailures(Collection<Long> executions) {
-        this.executions = new ConcurrentLinkedQueue<>(executions);
+        this.executions = new ConcurrentLinkedQueue<>(new LinkedHashSet<>(executions));
     }
 
     /** @throws UncontrolledException if the thread's last execution failed in another process, but passed here */
     @Override
     public long next() {
         Long passed = expected.remove(Thread.currentThread());
-        if (passed != null) {
+        if (passed != null && passed < bound.get()) {
             String what = "execution " + passed + " failed in another process, but passes here";
             throw new UncontrolledException(new UncontrolledBehavior(
                     what, "make the application deterministic: 'heddle audit' shows what differs",
@@ -40,11 +44,13 @@ public final class RepeatedFailures implements ExecutionQueue {
 
     @Override
     public void found(FailingExecution failing, boolean last) {
+        bound.accumulateAndGet(last ? failing.execution() : Long.MAX_VALUE, Math::min);
         expected.values().remove(failing.execution());
     }
 
     @Override
     public void stop() {
+        bound.set(0);
         executions.clear();
     }
 }

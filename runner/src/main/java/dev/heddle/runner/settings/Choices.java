@@ -35,9 +35,9 @@ public final class Choices {
         }
         Limits preferred = target.preferences().limits();
         if (deliveries != 0) {
-            return new Limits(deliveries, nanos, preferred.rounds());
+            return new Limits(deliveries, nanos).withRoundsOf(preferred);
         } else if (nanos != Long.MAX_VALUE) {
-            return Limits.ofTime(Duration.ofNanos(nanos)).withRounds(preferred.rounds());
+            return Limits.ofTime(Duration.ofNanos(nanos)).withRoundsOf(preferred);
         }
         return preferred.timed() && !timing.simulated() ? Limits.DEFAULT : preferred;
     }

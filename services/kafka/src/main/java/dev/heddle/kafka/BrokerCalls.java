@@ -84,7 +84,8 @@ final class BrokerCalls {
         } else if (request instanceof TxnOffsetCommitRequestData commit) {
             return ofGroup("add to a transaction the offsets of", commit.groupId(), Consequence.TENTATIVE);
         } else if (request instanceof EndTxnRequestData end) {
-            return new CallPurpose(end.committed() ? "commit a transaction" : "abort a transaction", Consequence.VISIBLE);
+            return new CallPurpose(end.committed() ? "commit a transaction" : "abort a transaction",
+                    Consequence.VISIBLE);
         } else if (request instanceof JoinGroupRequestData join) {
             session = Duration.ofMillis(join.sessionTimeoutMs());
             return ofGroup("join", join.groupId(), Consequence.TENTATIVE);

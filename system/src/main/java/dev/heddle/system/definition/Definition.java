@@ -179,17 +179,18 @@ public final class Definition {
                 requireNonNullElse(spec.maxCommands, hasClients() ? DEFAULT_SESSIONS : Preferences.DEFAULT.commands()),
                 weights, requireNonNullElse(spec.maxClockSkew, Preferences.DEFAULT.maxClockSkew()),
                 requireNonNullElse(spec.recoveryShare, live ? 1 : Preferences.DEFAULT.recoveryShare()),
-                limits().withRounds(rounds()),
+                withRounds(limits()),
                 hasProcesses() ? CLUSTER_REACTION : Preferences.DEFAULT.reaction());
     }
 
-    private int rounds() {
+    private Limits withRounds(Limits limits) {
         if (spec.rounds != null && spec.rounds > 1 && spec.asynchronous) {
             throw new IllegalArgumentException("rounds require simulated time; remove rounds(…) or asynchronous()");
         }
         boolean startsSlowly = specs.stream().filter(ScenarioSpec::isServer).map(ScenarioSpec::settingsOf)
                 .anyMatch(server -> server.service == null && server.client == null);
-        return spec.rounds != null ? spec.rounds : startsSlowly ? ROUNDS_WITH_SERVERS : 1;
+        return spec.rounds != null ? limits.withRounds(spec.rounds)
+                : startsSlowly ? limits.withRounds(ROUNDS_WITH_SERVERS) : limits;
     }
 
     private Limits limits() {

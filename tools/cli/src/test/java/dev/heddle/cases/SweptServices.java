@@ -61,7 +61,7 @@ public final class SweptServices {
 
     static Scenario lateRetry() {
         return booking(ledger -> id -> ledger.book(id).exceptionallyComposeAsync(lost -> ledger.book("wrong"),
-                CompletableFuture.delayedExecutor(50, TimeUnit.SECONDS)));
+                CompletableFuture.delayedExecutor(300, TimeUnit.SECONDS)));
     }
 
     static Scenario lateCall() {

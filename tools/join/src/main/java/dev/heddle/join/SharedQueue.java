@@ -106,6 +106,12 @@ final class SharedQueue implements ExecutionQueue {
     }
 
     @Override
+    public synchronized boolean needs(long number) {
+        return repeated != null
+                || number < bound && earlierNanos + WallClock.nanos() - startNanos <= options.timeNanos();
+    }
+
+    @Override
     public void stop() {
         stopped = true;
     }

@@ -97,6 +97,20 @@ class SweepTest {
     }
 
     @Test
+    void aTrialIsUndecidedIfItsOnlyRoundEndsBeforeARetry() {
+        assertEquals("1 call, failing in 1 way: 0 of 1 trial passed, 1 undecided",
+                line(fuzz("lateRetry", ExitCode.OK, "--executions 1 --rounds 1"), "sweep: "));
+    }
+
+    @Test
+    void shardsThatAllFailCanBeMerged() {
+        Stream.of("1/2", "2/2").forEach(shard -> fuzz("overwritesFile", ExitCode.VIOLATION,
+                "--executions 2 --trials 2 --shard " + shard));
+        CliRun merged = CliRun.withTestClasses("merge", out.toString(), "--out=" + out.resolve("all"));
+        assertEquals(ExitCode.VIOLATION, merged.exit(), merged::toString);
+    }
+
+    @Test
     void theScenariosLimitsHold() {
         assertEquals("2 calls, failing in 2 ways: 2 of 4 trials passed, 2 before readyWhen",
                 line(fuzz("migrationBeforeReady", ExitCode.OK, "--executions 1 --commands 2"), "sweep: "));
