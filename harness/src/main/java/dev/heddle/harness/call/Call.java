@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /**
  * One call in a running execution. It has no request if its effect is immediate, as with a fake, or if only the reply
  * makes it relevant, as with a long poll. A message has no reply, and a disk write has neither.
+ * The reply to a client's command counts as a call without either, because it is a promise that must survive faults.
  */
 public final class Call {
     private final CallSite site;
@@ -83,6 +84,10 @@ public final class Call {
     public Call openWhile(BooleanSupplier condition) {
         connected = condition;
         return this;
+    }
+
+    public boolean isReplyToClient() {
+        return site.peer().equals(CallSite.CLIENT);
     }
 
     /** Returns true if the peer has yet to reply, on a connection that is still open. */

@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 public final class CallLog {
     /** The number of distinct writes that one source line can have in a step. A loop's later writes count as one. */
     private static final int WRITES_PER_LINE = 3;
+    private static final int MAX_ENCRYPTED = 8;
 
     /** The longest time that a library is assumed to take before it makes a call for the application. */
     private static final long TRIGGER_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -32,6 +33,7 @@ public final class CallLog {
     private final Map<Node, Trigger> triggers = new HashMap<>();
     private final Map<Node, Long> sessionNanos = new HashMap<>();
     private final Map<Object, Integer> countsInStep = new HashMap<>();
+    private final Map<Object, Integer> encrypted = new HashMap<>();
     private Supplier<Note.Site> sites = () -> Note.Site.NONE;
     private Consumer<Call> listener;
     private boolean tracesTriggers;
@@ -60,6 +62,7 @@ public final class CallLog {
     public void clear() {
         listen(null, false);
         triggers.clear();
+        encrypted.clear();
         sessionNanos.clear();
     }
 
@@ -69,20 +72,35 @@ public final class CallLog {
 
     /** Reports a call by the running code. The peer is null for a service without a node. */
     public Call add(Node caller, Node peer, CallPurpose purpose) {
-        return add(caller, peer, purpose, null);
+        if (purpose != CallPurpose.ENCRYPTED) {
+            return add(caller, peer, purpose, null);
+        }
+        int number = Math.min(MAX_ENCRYPTED, encrypted.merge(List.of(caller, peer, sites.get()), 1, Integer::sum));
+        return add(caller, peer, new CallPurpose(purpose.text() + " #" + number, purpose.consequence()), null);
     }
 
     private Call add(Node caller, Node peer, CallPurpose purpose, Call.DiskWrite write) {
-        Trigger trigger = triggers.get(caller);
         Call call = new Call(
                 new CallSite(CallSite.roleOf(caller), CallSite.roleOf(peer), purpose, sites.get().location()),
-                new Call.Parties(caller.name(), peer == null ? null : peer.name(), write),
-                trigger == null || context.nowNanos() - trigger.nanos > TRIGGER_NANOS ? "" : trigger.location);
+                new Call.Parties(caller.name(), peer == null ? null : peer.name(), write), triggerOn(caller));
         boolean toApplication = peer != null && !peer.isServer();
         if (listener != null && caller.up() && (caller.isClient() ? toApplication : !caller.isServer())) {
             listener.accept(call);
         }
         return call;
+    }
+
+    /** Reports that a node has replied to a client's command in the last step. */
+    public void replied(Node node, String command) {
+        if (node.up() && !node.isServer()) {
+            CallSite site = new CallSite(CallSite.roleOf(node), CallSite.CLIENT, CallPurpose.ofReplyTo(command), "");
+            listener.accept(new Call(site, new Call.Parties(node.name(), null, null), triggerOn(node)));
+        }
+    }
+
+    private String triggerOn(Node node) {
+        Trigger trigger = triggers.get(node);
+        return trigger == null || context.nowNanos() - trigger.nanos > TRIGGER_NANOS ? "" : trigger.location;
     }
 
     /** Called for each new message, timer and task. An application message to another node is a call. */
@@ -92,8 +110,10 @@ public final class CallLog {
         if (!line.isEmpty()) {
             triggers.put(context.running().node(), new Trigger(line, context.nowNanos()));
         }
-        if (listener != null && pending instanceof Message message && !(message instanceof Packet)
-                && message.from().node() != null && message.from().node() != message.to().node()
+        if (listener != null && pending instanceof Message command && command.from().node() == null) {
+            encrypted.clear();
+        } else if (listener != null && pending instanceof Message message && !(message instanceof Packet)
+                && message.from().node() != message.to().node()
                 && !message.isProtocol() && !message.isInternal()) {
             add(message.from().node(), message.to().node(),
                     new CallPurpose(message.kind(), CallPurpose.Consequence.TENTATIVE)).requestedBy(message);

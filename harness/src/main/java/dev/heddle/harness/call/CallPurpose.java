@@ -14,6 +14,9 @@ public record CallPurpose(String text, Consequence consequence) {
     private static final Pattern READ =
             Pattern.compile("(?i)(\\w+\\.)?(get|head|query|read|replay|load|find|login)");
 
+    /** The purpose of a request that cannot be read. The log numbers these, counting from a client's last command. */
+    static final CallPurpose ENCRYPTED = new CallPurpose("encrypted request", Consequence.VISIBLE);
+
     /** The effect that a call has on its peer. Faults at the first kind are the most likely to expose a bug. */
     public enum Consequence {
         /** A change that others can see, such as a commit. */
@@ -31,6 +34,12 @@ public record CallPurpose(String text, Consequence consequence) {
     public static CallPurpose of(String request) {
         return new CallPurpose(withoutIds(ARGUMENTS.matcher(request).replaceFirst("")),
                 READ.matcher(request).lookingAt() ? Consequence.NONE : Consequence.VISIBLE);
+    }
+
+    /** Returns the purpose of the reply to a client's command, such as {@code reply to POST /orders/*}. */
+    static CallPurpose ofReplyTo(String command) {
+        CallPurpose request = of(command.replaceFirst("(?s)\\s(?!/).*", ""));
+        return new CallPurpose("reply to " + request.text, request.consequence);
     }
 
     /** Replaces each word that contains a digit with an asterisk. */

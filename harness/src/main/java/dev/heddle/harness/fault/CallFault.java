@@ -39,7 +39,8 @@ public enum CallFault {
     SLOW(2, slowCall(Moment.REQUEST), slowCall(Moment.REPLY),
             new Injection("delay", Moment.STEP, CallFault::hasPeer,
                     aim -> new Delay(aim.caller(), aim.peer(), TimeUnit.MILLISECONDS.toMicros(aim.millis)))),
-    NEVER_ANSWERED(3, impair(Impairment.HANG, Moment.REQUEST, 1), impair(Impairment.BLACK_HOLE, Moment.REQUEST, 0),
+    NEVER_ANSWERED(3, impair(Impairment.HANG, Moment.REQUEST, 1000),
+            impair(Impairment.BLACK_HOLE, Moment.REQUEST, 0),
             new Injection("split", Moment.REQUEST, CallFault::hasPeer,
                     aim -> new PartitionFault.Partition(List.of(List.of(aim.caller()), List.of(aim.peer()))))),
     CRASH_BEFORE(3,
@@ -47,7 +48,8 @@ public enum CallFault {
                     aim -> aim.crashAt(aim.parties.write().previous(), false)),
             before("crash", aim -> new Crash(aim.victim()))),
     CRASH_AFTER(1, afterWrite("crash-point", false), after("crash", aim -> new Crash(aim.victim()))),
-    POWER_LOSS_AFTER(2, afterWrite("power-loss-point", true)),
+    POWER_LOSS_AFTER(2, afterWrite("power-loss-point", true),
+            after("power-loss", aim -> new Crash(aim.victim(), true))),
     PAUSE_BEFORE(4, before("pause", CallFault::pause)),
     PAUSE_AFTER(3, after("pause", CallFault::pause)),
     SHUTDOWN_BEFORE(4, before("shutdown", aim -> new Shutdown(aim.victim()))),
@@ -71,7 +73,7 @@ public enum CallFault {
         private boolean occursIn(Call call) {
             return switch (this) {
                 // The peer decides when a long poll returns, so the caller has no step for it.
-                case STEP -> call.request() != null || !hasPeer(call);
+                case STEP -> call.request() != null || !hasPeer(call) && !call.isReplyToClient();
                 case REQUEST, REPLY -> leg(call) != null;
                 case EFFECT -> !isWrite(call);
             };
@@ -151,7 +153,8 @@ public enum CallFault {
     public Optional<Injection> injection(Call call, World world, Predicate<String> enabledMoves) {
         Node victim = world.node(new Aim(world, call.parties(), null, 0).victim());
         boolean applies = switch (this) {
-            case POWER_LOSS_AFTER -> victim.disk().hasFiles();
+            case POWER_LOSS_AFTER -> victim.disk().hasFiles()
+                    && (isWrite(call) || call.isReplyToClient() || world.node(call.parties().caller()).isClient());
             case SHUTDOWN_BEFORE, SHUTDOWN_AFTER -> victim.host().isProcess();
             case UPGRADE_AFTER -> victim.deployed() != AppVersion.ONLY;
             default -> true;

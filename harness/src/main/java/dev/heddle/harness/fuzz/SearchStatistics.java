@@ -66,7 +66,7 @@ public record SearchStatistics(
                     "leaks, because no sampled execution became idle (add Property.noLeaks, or recoversWithin)"), 1L);
         }
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
-                faults.isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),
+                Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),
                 new TreeMap<>(signature.isEmpty() ? Map.of() : Map.of(signature, 1L)), Matrix.EMPTY);
     }
 

@@ -64,11 +64,13 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
 
     /**
      * Returns the trial's cell. It does not depend on an earlier fault, except that a slow failover races with the
-     * return of the crashed node. The result of that race depends on how far the node had got.
+     * return of the crashed node, and that a restart exposes a failed write. Both depend on how far the node had got.
      */
     Matrix.CellId id() {
         boolean races = last().row.stage() == Stage.FAILOVER && last().fault == CallFault.SLOW;
-        return new Matrix.CellId(last().row, last().fault, races ? "crash at call " + faults.get(0).row.position() : "");
+        boolean exposes = faults.size() > 1 && faults.get(0).parties.write() != null && faults.get(0).fault.isError();
+        return new Matrix.CellId(last().row, last().fault,
+                races || exposes ? "after call " + faults.get(0).row.position() : "");
     }
 
     PlannedFault last() {
@@ -104,9 +106,9 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
         return new Cell(id(), last().step < 0 ? CellStatus.EXCLUDED : CellStatus.NOT_TRIED, "");
     }
 
-    /** Returns a one-line description. */
-    String words() {
-        return faults.isEmpty() ? Quantity.of(requests, "request") + " without faults"
-                : faults.stream().map(PlannedFault::words).collect(Collectors.joining(", then "));
+    /** Returns a one-line description of the trial, up to the given number of faults. */
+    String words(int injected) {
+        return injected == 0 ? Quantity.of(requests, "request") + " without faults"
+                : faults.stream().limit(injected).map(PlannedFault::words).collect(Collectors.joining(", then "));
     }
 }

@@ -57,7 +57,9 @@ final class Injector {
         }
         for (Call call : calls) {
             Call.Leg leg = moment == Moment.REQUEST || !plan.answered() ? call.request() : call.reply();
-            if (leg != null && (moment == Moment.EFFECT && !plan.answered()
+            if (call.isReplyToClient()) {
+                return inject(call.parties(), null, nanos);
+            } else if (leg != null && (moment == Moment.EFFECT && !plan.answered()
                     ? !world.isPending(leg.step()) : arrivesNext(leg.step()))) {
                 calls.retainAll(List.of(call));
                 return inject(call.parties(), leg.step(), nanos);
@@ -126,6 +128,10 @@ final class Injector {
 
     /** Returns the stage of recovery from this fault that has caused a call, or null if the call is ordinary. */
     Stage recoveryThatCauses(Call call, Baseline baseline) {
+        if (call.isReplyToClient()) {
+            // Only a restart shows whether the reply ignores a failed write.
+            return plan.parties().write() != null && plan.fault().isError() ? Stage.RETRY : null;
+        }
         boolean retry = call.site().equals(plan.row().site()) && plan.row().stage() != Stage.POLL && !calls.isEmpty();
         // Other nodes may be about to make the same calls anyway.
         boolean concurrent = baseline.knows(call.site()) && !call.parties().caller().equals(caller)

@@ -141,11 +141,11 @@ public record Matrix(List<Cell> cells) {
     }
 
     private String counts() {
-        long passed = count(CellStatus.PASSED);
-        return (passed == cells.size() && passed > 1 ? "all " : Quantity.of(passed) + " of ")
-                + Quantity.of(cells.size(), "trial") + " passed" + Stream.of(CellStatus.values())
-                        .filter(status -> status != CellStatus.PASSED && count(status) > 0)
-                        .map(status -> ", " + Quantity.of(count(status)) + " " + status.words)
-                        .collect(Collectors.joining());
+        List<CellStatus> present = cells.stream().map(Cell::status).distinct().sorted(Comparator.reverseOrder())
+                .toList();
+        return (present.equals(List.of(CellStatus.PASSED)) && cells.size() > 1 ? "all " : "") + present.stream()
+                .map(status -> (status == present.get(0) ? Quantity.of(count(status), "trial")
+                        : Quantity.of(count(status))) + " " + status.words)
+                .collect(Collectors.joining(", "));
     }
 }

@@ -3,6 +3,7 @@ package dev.heddle.harness.sweep;
 import dev.heddle.harness.call.CallPurpose;
 import dev.heddle.harness.call.CallSite;
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.invariant.ClientEvent;
@@ -10,10 +11,8 @@ import dev.heddle.harness.sweep.SweepContext.Span;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The calls, timers and replies of one phase, and the rule that tells from them when the system is quiet. */
 final class Observations {
@@ -34,7 +33,7 @@ final class Observations {
     private final SweepContext context;
     final Baseline baseline;
     private final Map<CallSite, Long> lastCallNanos = new HashMap<>();
-    private final Set<Integer> unanswered = new HashSet<>();
+    private final Map<Integer, String> unanswered = new HashMap<>();
     private int createdRead;
     private int clientEventsRead;
     private long activeNanos;
@@ -82,11 +81,18 @@ final class Observations {
         for (; clientEventsRead < world.clients().size(); clientEventsRead++) {
             ClientEvent event = world.clients().get(clientEventsRead);
             if (event instanceof ClientEvent.Replied) {
-                unanswered.remove(event.operation());
+                replied(world.nodes().get(event.node()), unanswered.remove(event.operation()));
             } else {
-                unanswered.add(event.operation());
+                unanswered.put(event.operation(), event.text());
             }
             openRequests = unanswered.size();
+        }
+    }
+
+    /** @param command null for a further reply to the same command */
+    private void replied(Node node, String command) {
+        if (command != null) {
+            context.world().port().calls().replied(node, command);
         }
     }
 

@@ -199,8 +199,7 @@ public final class Sweep {
 
     /** Returns the action that reports the failure, if any, of the execution that has just ended. */
     private Runnable capture(int batch, TrialExecution execution, Outcome outcome) {
-        return outcome instanceof Outcome.Passed ? () -> {} : listener.capture(batch, outcome,
-                execution.last().trial.words() + (execution.attempts.size() > 1 ? ", after other trials" : ""));
+        return outcome instanceof Outcome.Passed ? () -> {} : listener.capture(batch, outcome, execution.words());
     }
 
     private static Optional<FaultTrial> take(List<FaultTrial> trials, Predicate<FaultTrial> wanted) {

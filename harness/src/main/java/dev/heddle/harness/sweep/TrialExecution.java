@@ -81,6 +81,12 @@ final class TrialExecution implements Strategy {
         return attempt;
     }
 
+    /** Returns a one-line description of the last trial. */
+    String words() {
+        return attempt.trial.words(attempt.faults == null ? 0 : attempt.faults.injected)
+                + (attempts.size() > 1 ? ", after other trials" : "");
+    }
+
     /** Runs the execution. All executions of a sweep have the same seed, and so begin alike. */
     Outcome run() {
         Coordinator coordinator = context.coordinator();
@@ -143,7 +149,7 @@ final class TrialExecution implements Strategy {
 
     private Action endPhase(World world) {
         long nanos = phase.seen.endNanos;
-        if (System.getenv("SW") != null) System.err.println((nanos - World.EPOCH_NANOS) / 1000000000 + "s " + (phase == attempt.faults ? attempt.trial.words() + " " + phase.status() + " " + phase.events() : "  check") + (phase.endedQuietly() ? "" : " LOUD"));
+        if (System.getenv("SW") != null) System.err.println((nanos - World.EPOCH_NANOS) / 1000000000 + "s " + (phase == attempt.faults ? attempt.trial.words(phase.injected) + " " + phase.status() + " " + phase.events() : "  check") + (phase.endedQuietly() ? "" : " LOUD"));
         if (phase == attempt.faults) {
             attempt.status = phase.status();
         }

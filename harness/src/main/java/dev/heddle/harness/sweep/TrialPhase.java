@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  */
 final class TrialPhase {
     final Observations seen;
+    int injected;
 
     private final SweepContext context;
     private final World world;
@@ -30,7 +31,6 @@ final class TrialPhase {
 
     private Deadline end;
     private Deadline nextRequest;
-    private int injected;
     private long steps;
     private long lastOpenStep;
     private long earliestNanos;

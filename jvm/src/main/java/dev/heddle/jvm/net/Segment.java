@@ -74,9 +74,9 @@ final class Segment extends Packet {
         } else if (client.tap != null) {
             client.tap.reportReplies(data, this, calls);
         } else if (client == sender) {
-            client.transmitter.calls.clientWrites(data, http ? name : null, this::reportAs);
+            client.transmitter.calls.clientWrites(this, data, http ? name : null, this::reportAs);
         } else {
-            client.transmitter.calls.serverWrites(this);
+            client.transmitter.calls.serverWrites(this, name != null);
         }
     }
 

@@ -47,10 +47,16 @@ public record SweepTable(Matrix matrix) implements Section {
                         .thenComparing(Cell::status))
                 .collect(Collectors.toMap(Cell::fault, cell -> mark(cell.status(), cell.events()), (a, b) -> a));
         return "<tr><th scope=\"row\">" + escaped(row.site().words()) + "</th><td class=\"quiet\">"
-                + (row.source().isEmpty() ? "a library" : escaped(row.source())) + "</td>"
+                + escaped(source(row)) + "</td>"
                 + matrix.faults().stream().map(fault -> "<td>" + marks.getOrDefault(fault, "") + "</td>")
                         .collect(Collectors.joining())
                 + "</tr>";
+    }
+
+    /** Returns a call's source. Only the surveys locate the calls of a library, so a retry takes theirs. */
+    private String source(Row row) {
+        return Stream.concat(Stream.of(row), matrix.rows().stream().filter(other -> other.site().equals(row.site())))
+                .map(Row::source).filter(source -> !source.isEmpty()).findFirst().orElse("a library");
     }
 
     private static String mark(CellStatus status, String events) {

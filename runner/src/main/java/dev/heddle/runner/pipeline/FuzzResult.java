@@ -96,7 +96,8 @@ public record FuzzResult(
         if (exit() == ExitCode.OK && (options().run().limits().timed() || !idleFaults().isEmpty())) {
             lines.add(exercised());
         }
-        sweep().filter(matrix -> exit() == ExitCode.OK).ifPresent(matrix -> lines.add("sweep: " + matrix.summary()));
+        sweep().filter(matrix -> failures.isEmpty() || options().keepGoing())
+                .ifPresent(matrix -> lines.add("sweep: " + matrix.summary()));
         if (exit() == ExitCode.OK && !evidence.gaps().isEmpty()) {
             lines.add("not checked: " + String.join("; ", evidence.gaps()));
         }

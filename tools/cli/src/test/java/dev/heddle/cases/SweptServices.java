@@ -127,17 +127,27 @@ public final class SweptServices {
         }).clientsSend(rng -> "POST /" + rng.number()).tolerates(Fault.CRASH);
     }
 
+    private static boolean get(String url) {
+        try {
+            URLConnection connection = URI.create(url).toURL().openConnection();
+            connection.setConnectTimeout(1000);
+            connection.setReadTimeout(1000);
+            connection.getInputStream().close();
+            return true;
+        } catch (IOException tolerated) {
+            return false;
+        }
+    }
+
+    static Scenario encrypted() {
+        String url = "https://rates.example.com";
+        return booking(ledger -> id -> ledger.entries().add(get(url) && get(url) && !get(url) ? "wrong" : id))
+                .uses(HttpService.of(url, call -> new HttpReply(200, "1.08")));
+    }
+
     static Scenario correct() {
-        return Scenario.processes(1, () -> serve(id -> {
-            try {
-                URLConnection connection = URI.create("http://rates.example.com" + id).toURL().openConnection();
-                connection.setConnectTimeout(1000);
-                connection.setReadTimeout(1000);
-                connection.getInputStream().close();
-            } catch (IOException tolerated) {
-                return;
-            }
-        })).uses(HttpService.of("http://rates.example.com", call -> new HttpReply(200, "1.08")))
+        return Scenario.processes(1, () -> serve(id -> get("http://rates.example.com" + id)))
+                .uses(HttpService.of("http://rates.example.com", call -> new HttpReply(200, "1.08")))
                 .clientsSend(rng -> "POST /" + rng.number())
                 .tolerates(Fault.SERVICE, Fault.SLOW_SERVICE, Fault.HANG, Fault.HTTP_ERROR, Fault.CRASH, Fault.PAUSE,
                         Fault.SHUTDOWN);

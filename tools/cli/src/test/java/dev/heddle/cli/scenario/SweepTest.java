@@ -74,6 +74,21 @@ class SweepTest {
     }
 
     @Test
+    void aRestartAfterTheReplyShowsAnIgnoredWriteError() {
+        String output = fuzz("overwritesFile", ExitCode.VIOLATION,
+                "--executions 2 --trials 100 --faults storage,crash --weights crash-point=0,power-loss-point=0,"
+                        + "power-loss=0");
+        assertTrue(line(output, "search profile: ").contains("then 'crash after' at n* -> a client: reply to"), output);
+    }
+
+    @Test
+    void eachEncryptedRequestIsACall() {
+        assertEquals("sweep, 'error before' at n* -> rates: encrypted request #3 (_)",
+                line(fuzz("encrypted", ExitCode.VIOLATION, "--executions 1 --trials 6 --faults http-error"),
+                        "search profile: "));
+    }
+
+    @Test
     void eachWriteOfAStepCanFail() {
         assertEquals("3 calls, failing in 1 way: all 3 trials passed",
                 line(fuzz("overwritesFile", ExitCode.OK, "--executions 1 --faults storage"), "sweep: "));
@@ -82,7 +97,7 @@ class SweepTest {
     @Test
     void aPassShowsTheSameMatrixForAnyNumberOfWorkers() throws IOException {
         String summary = line(fuzz("correct", ExitCode.OK, "--executions 8"), "sweep: ");
-        assertTrue(summary.startsWith("1 call, failing in 12 ways: all 12 trials passed"), summary);
+        assertTrue(summary.startsWith("2 calls, failing in up to 12 ways: all 15 trials passed"), summary);
         assertTrue(file("index.html").contains("title=\"passed: error-after n1 -&gt; rates 503\""));
         CliRun parallel = CliRun.withTestClasses("fuzz", "dev.heddle.cases.SweptServices#correct", "--seed=1",
                 "--executions=8", "--jobs=3", "--out=" + out);
@@ -92,13 +107,13 @@ class SweepTest {
     @Test
     void aShortSearchSaysHowFarItGot() {
         String json = fuzz("correct", ExitCode.OK, "--executions 1 --json");
-        assertTrue(json.contains("4 of 12 trials passed, 8 not tried yet") && json.contains("\"notTried\":8"), json);
+        assertTrue(json.contains("4 trials passed, 11 not tried yet") && json.contains("\"notTried\":11"), json);
         assertTrue(fuzz("correct", ExitCode.OK, "--executions 1 --trials 0 --json").contains("\"sweep\":null"));
     }
 
     @Test
     void aTrialIsUndecidedIfItsOnlyRoundEndsBeforeARetry() {
-        assertEquals("1 call, failing in 1 way: 0 of 1 trial passed, 1 undecided",
+        assertEquals("1 call, failing in 1 way: 1 trial undecided",
                 line(fuzz("lateRetry", ExitCode.OK, "--executions 1 --rounds 1"), "sweep: "));
     }
 
@@ -112,7 +127,7 @@ class SweepTest {
 
     @Test
     void theScenariosLimitsHold() {
-        assertEquals("2 calls, failing in 2 ways: 2 of 4 trials passed, 2 before readyWhen",
+        assertEquals("2 calls, failing in 2 ways: 2 trials passed, 2 before readyWhen",
                 line(fuzz("migrationBeforeReady", ExitCode.OK, "--executions 1 --commands 2"), "sweep: "));
     }
 }
