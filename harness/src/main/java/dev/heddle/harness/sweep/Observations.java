@@ -128,7 +128,6 @@ final class Observations {
         return timers.stream().filter(set -> set.timer.armed() && !baseline.routineTimers.contains(set.kind))
                 .filter(set -> set.timer.deadlineNanos() < limitNanos
                         || !baseline.backgroundOwners.contains(ownerOf(set.timer.owner())))
-                .peek(set -> { if (System.getenv("SW") != null) System.err.println("   timer " + set.kind); })
                 .mapToLong(set -> set.timer.deadlineNanos()).max().orElse(0);
     }
 

@@ -149,7 +149,6 @@ final class TrialExecution implements Strategy {
 
     private Action endPhase(World world) {
         long nanos = phase.seen.endNanos;
-        if (System.getenv("SW") != null) System.err.println((nanos - World.EPOCH_NANOS) / 1000000000 + "s " + (phase == attempt.faults ? attempt.trial.words(phase.injected) + " " + phase.status() + " " + phase.events() : "  check") + (phase.endedQuietly() ? "" : " LOUD"));
         if (phase == attempt.faults) {
             attempt.status = phase.status();
         }

@@ -153,8 +153,8 @@ final class TrialPhase {
         long calmNanos = seen.lastNewsNanos + context.nanos(Span.CALM);
         return fresh && seen.requests == 0 && calmNanos < world.time().nextNanos()
                 && allServe() && seen.open.isEmpty()
-                ? Math.min(calmNanos, nextRequest.dueNanos(world))
-                : nextRequest.dueNanos(world);
+                        ? Math.min(calmNanos, nextRequest.dueNanos(world))
+                        : nextRequest.dueNanos(world);
     }
 
     /** Returns true if there is no more reason to wait. After other trials, a call that has not come is given up. */
