@@ -37,6 +37,7 @@ public final class CallLog {
     private Supplier<Note.Site> sites = () -> Note.Site.NONE;
     private Consumer<Call> listener;
     private boolean tracesTriggers;
+    private long requestNanos;
     private long step;
     private DiskPoint lastWrite;
 
@@ -62,6 +63,7 @@ public final class CallLog {
     public void clear() {
         listen(null, false);
         triggers.clear();
+        requestNanos = 0;
         encrypted.clear();
         sessionNanos.clear();
     }
@@ -105,13 +107,16 @@ public final class CallLog {
 
     /** Called for each new message, timer and task. An application message to another node is a call. */
     public void created(Pending pending) {
-        String line = tracesTriggers && context.ranApplication() && context.running() != null
+        // The actors of a library also run the application's code, such as HTTP routes, but mostly for requests.
+        boolean mayBeApplication = context.ranApplication() || context.nowNanos() - requestNanos < TRIGGER_NANOS;
+        String line = tracesTriggers && mayBeApplication && context.running() != null
                 ? sites.get().location() : "";
         if (!line.isEmpty()) {
             triggers.put(context.running().node(), new Trigger(line, context.nowNanos()));
         }
         if (listener != null && pending instanceof Message command && command.from().node() == null) {
             encrypted.clear();
+            requestNanos = context.nowNanos();
         } else if (listener != null && pending instanceof Message message && !(message instanceof Packet)
                 && message.from().node() != message.to().node()
                 && !message.isProtocol() && !message.isInternal()) {

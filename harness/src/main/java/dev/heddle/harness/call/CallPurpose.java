@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
  * The purpose of a call, without the values that differ between requests.
  *
  * @param text a short name, such as {@code insert into orders} or {@code POST /charges/*}
+ * @param fingerprint a hash that tells calls with the same text apart, or 0
  */
-public record CallPurpose(String text, Consequence consequence) {
+public record CallPurpose(String text, Consequence consequence, int fingerprint) {
     private static final Pattern ARGUMENTS = Pattern.compile("(?s)\\s*[(\\[{\"?=].*");
     private static final Pattern ID = Pattern.compile("(?<![\\w-])(?!v\\d/)[\\w-]*\\d[\\w-]*");
     private static final Pattern READ =
@@ -28,6 +29,10 @@ public record CallPurpose(String text, Consequence consequence) {
 
     public CallPurpose {
         text = Secrets.mask(text);
+    }
+
+    public CallPurpose(String text, Consequence consequence) {
+        this(text, consequence, 0);
     }
 
     /** Returns the purpose of a request with the given text. Its verb suggests whether it changes anything. */

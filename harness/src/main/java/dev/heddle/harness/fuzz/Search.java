@@ -165,7 +165,7 @@ public final class Search {
     }
 
     private boolean isSuperseded(long number) {
-        return pool.isStopped() || lastNeeded.get() <= number;
+        return lastNeeded.get() <= number;
     }
 
     private void keep(FailingExecution failing) {
@@ -174,20 +174,13 @@ public final class Search {
         }
     }
 
-    /** Records a failure, and returns true if it ends the search. */
-    private boolean found(FailingExecution failing) {
-        if (!ends(failing) && accepted.test(failing.signature())) {
-            return false;
+    private void found(FailingExecution failing) {
+        if (ends(failing) || !accepted.test(failing.signature())) {
+            boolean last = !options.keepGoing() || ends(failing);
+            keep(failing);
+            queue.found(failing, last);
+            lastNeeded.accumulateAndGet(last ? failing.execution() : Long.MAX_VALUE, Math::min);
         }
-        if (lastNeeded.get() == failing.execution()) {
-            // A batch of the sweep can have several failures, of which the first counts.
-            return false;
-        }
-        boolean last = !options.keepGoing() || ends(failing);
-        keep(failing);
-        queue.found(failing, last);
-        lastNeeded.accumulateAndGet(last ? failing.execution() : Long.MAX_VALUE, Math::min);
-        return last;
     }
 
     /** Returns true if a failure ends the search even with {@code --keep-going}. */

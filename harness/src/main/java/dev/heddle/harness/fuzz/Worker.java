@@ -26,9 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /** A worker that runs one search thread's executions, with its own coordinator and target. */
 final class Worker {
@@ -56,9 +56,9 @@ final class Worker {
      *
      * @param needed tests whether the sweep batch with a given number may continue
      * @param superseded tests whether the search has ended at or before the execution with a given number
-     * @param failures receives each failure, and returns true if it ends the search
+     * @param failures receives each failure
      */
-    record Supervisor(LongPredicate needed, LongPredicate superseded, Predicate<FailingExecution> failures) {}
+    record Supervisor(LongPredicate needed, LongPredicate superseded, Consumer<FailingExecution> failures) {}
 
     Worker(SearchOptions options, ExecutionProfiler profiler, Sweep.Findings findings, Supervisor supervisor) {
         this.options = options;
@@ -87,7 +87,7 @@ final class Worker {
                 }
                 own.world().census().enable(forbidsLeaks || i < EXECUTIONS_WITH_CENSUS || i % CENSUS_INTERVAL == 0);
                 if (sweep.isEmpty() || !supervisor.superseded.test(i)) {
-                    execute(i).ifPresent(supervisor.failures::test);
+                    execute(i).ifPresent(supervisor.failures);
                 }
             }
         }
@@ -104,7 +104,11 @@ final class Worker {
             FailingExecution failing = asFailure(batch, outcome, trial);
             Tally last = tallyOfLast(failing.signature());
             return () -> {
-                if (supervisor.failures.test(failing)) {
+                if (supervisor.superseded.test(batch)) {
+                    return;
+                }
+                supervisor.failures.accept(failing);
+                if (supervisor.superseded.test(batch)) {
                     // The trial takes the place of the random execution.
                     tally = tally.plus(last);
                 } else if (batch == current) {

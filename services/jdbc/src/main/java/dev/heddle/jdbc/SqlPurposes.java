@@ -2,37 +2,48 @@ package dev.heddle.jdbc;
 
 import dev.heddle.harness.call.CallPurpose;
 import dev.heddle.harness.call.CallPurpose.Consequence;
+import java.util.Objects;
 import java.util.Set;
 
 /**
- * The purposes of the statements on one connection. All commits may come from one helper method, so a commit is named
- * after the first write in its transaction.
+ * The purposes of the statements on one connection. They may all come from one helper method, or from a library such as
+ * Slick. So a statement is also identified by its transaction, and a commit is named after the first write.
  */
 public final class SqlPurposes {
-    private static final Set<String> WITHOUT_EFFECT = Set.of("select", "show", "set", "empty", "begin", "start");
+    private static final Set<String> HOUSEKEEPING = Set.of("show", "set", "empty", "begin", "start");
 
     private boolean inTransaction;
-    private String firstWrite;
+    private CallPurpose firstWrite;
+
+    /** The fingerprint of the first statement in the current transaction, or 0. */
+    private int transaction;
 
     /** Records whether the next statement is part of a transaction, for a driver that does not send {@code begin}. */
     void inTransaction(boolean open) {
         inTransaction = open;
     }
 
-    /** Returns the purpose of the next statement, given its {@linkplain SqlText#summary summary}. */
-    public CallPurpose purposeOf(String summary) {
+    /** Returns the purpose of the next statement. */
+    public CallPurpose purposeOf(String sql) {
+        String summary = SqlText.summary(sql);
         String verb = summary.split(" ", 2)[0];
         inTransaction |= verb.equals("begin") || verb.equals("start");
         if (verb.equals("commit") || verb.equals("rollback")) {
-            String committed = verb.equals("commit") ? firstWrite : null;
+            CallPurpose committed = verb.equals("commit") ? firstWrite : null;
             inTransaction = false;
             firstWrite = null;
+            transaction = 0;
             return committed == null ? new CallPurpose(summary, Consequence.NONE)
-                    : new CallPurpose("commit of " + committed, Consequence.VISIBLE);
-        } else if (WITHOUT_EFFECT.contains(verb)) {
+                    : new CallPurpose("commit of " + committed.text(), Consequence.VISIBLE, committed.fingerprint());
+        } else if (HOUSEKEEPING.contains(verb)) {
             return new CallPurpose(summary, Consequence.NONE);
         }
-        firstWrite = inTransaction && firstWrite == null ? summary : firstWrite;
-        return new CallPurpose(summary, inTransaction ? Consequence.TENTATIVE : Consequence.VISIBLE);
+        transaction = inTransaction && transaction == 0 ? SqlText.fingerprint(sql) : transaction;
+        boolean reads = verb.equals("select");
+        CallPurpose purpose = new CallPurpose(summary,
+                reads ? Consequence.NONE : inTransaction ? Consequence.TENTATIVE : Consequence.VISIBLE,
+                Objects.hash(SqlText.fingerprint(sql), transaction));
+        firstWrite = inTransaction && !reads && firstWrite == null ? purpose : firstWrite;
+        return purpose;
     }
 }

@@ -19,6 +19,11 @@ public final class SqlText {
         return COMMENT_OR_LITERAL.matcher(sql).replaceAll(" ").replace("\"", "").toLowerCase(Locale.ROOT);
     }
 
+    /** Returns a hash of a statement that ignores its values, and the number of its parameters. */
+    static int fingerprint(String sql) {
+        return code(sql).replaceAll("[^a-z]", "").hashCode();
+    }
+
     /** Returns the first table that a statement names. */
     public static Optional<String> table(String sql) {
         return TABLE.matcher(code(sql)).results().map(table -> table.group(2)).findFirst();

@@ -49,7 +49,7 @@ final class SqlRequests implements Wiretap {
 
     private final SqlPurposes transaction = new SqlPurposes();
     private final List<Call> unanswered = new ArrayList<>();
-    private CallPurpose purpose;
+    private final List<String> unreported = new ArrayList<>();
 
     SqlRequests(StepNotes notes) {
         this.notes = notes;
@@ -73,6 +73,10 @@ final class SqlRequests implements Wiretap {
 
     @Override
     public List<SentCall> takeCalls() {
+        CallPurpose purpose = CallPurpose.of(LOGIN);
+        for (String sql : unreported) {
+            purpose = transaction.purposeOf(sql);
+        }
         return request == null ? List.of() : List.of(new SentCall(purpose, unanswered::add));
     }
 
@@ -90,6 +94,7 @@ final class SqlRequests implements Wiretap {
     @Override
     public void sent(byte[] bytes) {
         request = null;
+        unreported.clear();
         site = notes.site();
         stream.add(bytes);
         for (WireMessage message = stream.next(batch > 0); message != null; message = stream.next(batch > 0)) {
@@ -123,7 +128,6 @@ final class SqlRequests implements Wiretap {
                 user = key.equals("user") ? value : user;
             }
             request = LOGIN;
-            purpose = CallPurpose.of(LOGIN);
             batch++;
         }
     }
@@ -151,7 +155,7 @@ final class SqlRequests implements Wiretap {
         open.add(new SqlStatement(statement.parsed(), statement.bind(), statement.batch(),
                 notes.queuedRequests().sent(statement.parsed().sql, site)));
         request = TaskKind.SQL.label(statement.parsed().summary);
-        purpose = transaction.purposeOf(statement.parsed().summary);
+        unreported.add(statement.parsed().sql);
     }
 
     /** Discards the requests of a batch that the server has finished. The server skips them after an error. */
