@@ -108,6 +108,7 @@ final class MainThread {
         } catch (Throwable thrown) {
             if (host.isStopping() || InjectedException.causes(thrown) || port.excusesOutage(thrown)
                     || excusesLostContact(thrown)) {
+                remarkIfLingering();
                 host.restart();
                 return;
             }
@@ -139,6 +140,14 @@ final class MainThread {
                     + " (verify recovery with Property.staysAvailable)"));
         }
         return excused;
+    }
+
+    /** Notes that only a liveness probe would restart a real JVM, whose other threads outlive its main method. */
+    private void remarkIfLingering() {
+        if (!host.isStopping() && !node.isServer() && (host.plugin.isActive() || host.process().hasThreads())) {
+            port.remark(new Remark(Remark.Topic.SOUGHT, "a JVM that stays alive after a fault has made its main method"
+                    + " throw (Heddle restarted it; call System.exit there, or deploy it with a liveness probe)"));
+        }
     }
 
     private void blameScenarioIfStarting(Throwable thrown) {

@@ -118,6 +118,11 @@ class SweepTest {
     }
 
     @Test
+    void aPassSaysIfItAssumedALivenessProbe() {
+        assertTrue(fuzz("lingers", ExitCode.OK, "--executions 1").contains("a JVM that stays alive"));
+    }
+
+    @Test
     void shardsThatAllFailCanBeMerged() {
         Stream.of("1/2", "2/2").forEach(shard -> fuzz("overwritesFile", ExitCode.VIOLATION,
                 "--executions 2 --trials 2 --shard " + shard));
