@@ -26,6 +26,9 @@ public final class CallLog {
 
     /** The longest time that a library is assumed to take before it makes a call for the application. */
     private static final long TRIGGER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The time after a command in which all steps are searched for application code. */
+    private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final Set<String> LOGGER_METHODS = Set.of("trace", "debug", "info", "warn", "warning", "error");
 
     private final StepContext context;
@@ -108,7 +111,7 @@ public final class CallLog {
     /** Called for each new message, timer and task. An application message to another node is a call. */
     public void created(Pending pending) {
         // The actors of a library also run the application's code, such as HTTP routes, but mostly for requests.
-        boolean mayBeApplication = context.ranApplication() || context.nowNanos() - requestNanos < TRIGGER_NANOS;
+        boolean mayBeApplication = context.ranApplication() || context.nowNanos() - requestNanos < REQUEST_NANOS;
         String line = tracesTriggers && mayBeApplication && context.running() != null
                 ? sites.get().location() : "";
         if (!line.isEmpty()) {

@@ -45,7 +45,7 @@ final class Baseline {
         survey.timers.stream().filter(set -> set.timer().armed() || set.timer().hasFired())
                 .forEach(set -> routineTimers.add(set.kind()));
         context.world().armed().forEach(timer -> backgroundOwners.add(Observations.ownerOf(timer.owner())));
-        survey.open.forEach(call -> unanswered.add(call.site()));
+        survey.overdueCalls().forEach(unanswered::add);
         repliesToRequests &= survey.openRequests == 0;
         survey.calls.stream().collect(Collectors.groupingBy(Sighting::site, LinkedHashMap::new, Collectors.toList()))
                 .values().forEach(calls -> addIfPoll(calls, idleNanos, context));

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The calls, timers and replies of one phase, and the rule that tells from them when the system is quiet. */
 final class Observations {
@@ -37,6 +38,7 @@ final class Observations {
     private int createdRead;
     private int clientEventsRead;
     private long activeNanos;
+    private long nextStepNanos;
 
     Observations(SweepContext context, Baseline baseline) {
         this.context = context;
@@ -71,6 +73,7 @@ final class Observations {
     /** Reads the timers and the client events of the last step. */
     void update(World world) {
         endNanos = world.nowNanos();
+        nextStepNanos = world.time().nextNanos();
         open.removeIf(this::closes);
         for (List<Pending> created = world.history().created(); createdRead < created.size(); createdRead++) {
             if (created.get(createdRead) instanceof Timer timer && timer.isOfApplication() && !timer.isPeriodic()
@@ -133,11 +136,17 @@ final class Observations {
 
     /** Returns the name of an actor or a thread, without numbers. */
     static String ownerOf(Endpoint endpoint) {
-        return CallPurpose.withoutIds(endpoint.name());
+        return CallPurpose.withoutIds(endpoint.name().replaceAll("-\\d+\\b", ""));
+    }
+
+    /** Returns the calls that have been open for longer than an ordinary reply takes. */
+    Stream<CallSite> overdueCalls() {
+        long sentNanos = nextStepNanos - context.nanos(Span.GAP);
+        return open.stream().filter(seen -> seen.nanos() < sentNanos).map(Sighting::site);
     }
 
     boolean awaitsReply() {
-        return open.stream().anyMatch(seen -> !baseline.unanswered.contains(seen.site()));
+        return !overdueCalls().allMatch(baseline.unanswered::contains);
     }
 
     /** Returns true if a call awaits its reply, or a poll has not resumed. */
