@@ -36,6 +36,9 @@ final class Baseline {
     /** The longest wait for a call that a request has caused. */
     long longestGapNanos;
 
+    /** The longest time from a request to the last call that it has caused. */
+    long longestReactionNanos;
+
     /** True if all requests were answered. */
     boolean repliesToRequests = true;
 
@@ -60,6 +63,7 @@ final class Baseline {
             }
             if (!poll && seen.nanos() > previousNanos) {
                 longestGapNanos = Math.max(longestGapNanos, seen.nanos() - previousNanos);
+                longestReactionNanos = Math.max(longestReactionNanos, seen.nanos() - survey.lastRequestNanos);
                 previousNanos = seen.nanos();
             }
         }

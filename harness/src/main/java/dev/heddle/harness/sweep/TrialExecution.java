@@ -5,12 +5,9 @@ import dev.heddle.harness.delivery.SimulatedTime;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Intervention;
 import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.external.Command;
 import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.random.Mix64;
 import dev.heddle.harness.random.NodeRandom;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.run.StepListener;
@@ -19,7 +16,6 @@ import dev.heddle.harness.strategy.Round;
 import dev.heddle.harness.strategy.Strategy;
 import dev.heddle.harness.sweep.Matrix.CellStatus;
 import dev.heddle.harness.sweep.SweepContext.Span;
-import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +39,9 @@ final class TrialExecution implements Strategy {
     private final SweepContext context;
     private final Baseline baseline;
     private final Function<Predicate<FaultTrial>, Optional<FaultTrial>> moreTrials;
+    private final TrialRequests requests;
     private Attempt attempt;
     private TrialPhase phase;
-    private int commands;
 
     /** One run of a trial. */
     static final class Attempt {
@@ -69,6 +65,7 @@ final class TrialExecution implements Strategy {
         this.context = context;
         this.baseline = baseline;
         this.moreTrials = moreTrials;
+        requests = new TrialRequests(context);
         add(first);
     }
 
@@ -131,19 +128,20 @@ final class TrialExecution implements Strategy {
     }
 
     private void beginFaults() {
-        phase = new TrialPhase(context, baseline, attempt.trial, this::request);
+        phase = new TrialPhase(context, baseline, attempt.trial, requests::next);
         attempt.faults = phase;
     }
 
-    /** Begins the requests that follow a fault, if there are any. The first repeats the request that was hit. */
+    /** Begins the requests that follow a fault, if there are any. The first is like the request that was hit. */
     private boolean beginCheck() {
-        int count = Math.min(context.checkRequests(), context.maxCommands() - commands);
+        int count = Math.min(context.checkRequests(), requests.left());
         if (phase != attempt.faults || count == 0 || attempt.trial.faults().isEmpty()
                 || attempt.status == CellStatus.NOT_REACHED) {
             return false;
         }
         int first = Math.max(0, attempt.trial.requests() - 1);
-        phase = new TrialPhase(context, baseline, FaultTrial.withoutFaults(count), number -> request(first + number));
+        phase = new TrialPhase(context, baseline, FaultTrial.withoutFaults(count),
+                number -> requests.next(first + number));
         return true;
     }
 
@@ -178,28 +176,11 @@ final class TrialExecution implements Strategy {
             return false;
         }
         Optional<FaultTrial> next = moreTrials.apply(trial -> !trial.needsFreshStart()
-                && trial.requests() + context.checkRequests() <= context.maxCommands() - commands);
+                && trial.requests() + context.checkRequests() <= requests.left());
         next.ifPresent(trial -> {
             add(trial);
             beginFaults();
         });
         return next.isPresent();
-    }
-
-    /** Draws a request. Requests with the same number make the same random choices, but have new ids. */
-    private Action request(int number) {
-        World world = context.world();
-        Rng rng = Rng.ofExecution(Mix64.mix(context.seed()), number);
-        Workload workload = context.settings().workload();
-        Workload.Draw draw = workload.next(commands, rng);
-        List<String> receivers = world.nodes().stream().filter(Node::up).map(Node::name)
-                .filter(node -> draw != null && workload.addresses(node) && draw.receivers().test(node)).toList();
-        if (receivers.isEmpty()) {
-            return null;
-        }
-        commands++;
-        Command command = new Command("c" + (1 + number % context.settings().clients()),
-                receivers.get(number % receivers.size()), draw.text()).masked(world);
-        return command.possible(world) ? command : null;
     }
 }

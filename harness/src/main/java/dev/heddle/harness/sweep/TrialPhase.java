@@ -66,7 +66,11 @@ final class TrialPhase {
 
     /** Sets the time span of this phase. The system must be ready. */
     void begin(long nanos, Deadline latestEnd) {
-        end = latestEnd;
+        // Without a fault, a system that takes much longer than in the survey is left to the recovery phase.
+        long usualNanos = nanos + seen.baseline.longestReactionNanos + context.nanos(Span.OUTAGE);
+        end = fresh || !injectors.isEmpty() ? latestEnd
+                : new Deadline(Math.min(latestEnd.nanos(), usualNanos + seen.baseline.longestGapNanos),
+                        latestEnd.deliveries());
         roundEndNanos = end.nanos();
         earliestNanos = nanos;
         nextRequest = context.after(fresh ? Span.OUTAGE : Span.GAP, nanos);

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -99,6 +100,13 @@ public final class SweptServices {
             ledger.book("schema").exceptionallyCompose(lost -> ledger.book("wrong"));
             return id -> {};
         });
+    }
+
+    static Scenario randomIds() {
+        var ledger = Scenario.fake(Ledger.class, () -> new MemoryLedger(new ArrayList<>()));
+        return Scenario.processes(1, () -> serve(ledger.client()::book)).uses(ledger)
+                .clientsSend(rng -> "POST /" + rng.between(1, 999_999_999)).tolerates(Fault.SERVICE)
+                .always("booked-once", s -> Set.copyOf(s.of(ledger).entries()).size() == s.of(ledger).entries().size());
     }
 
     static Scenario lingers() {

@@ -123,6 +123,11 @@ class SweepTest {
     }
 
     @Test
+    void aRandomIdIsNotRepeated() {
+        fuzz("randomIds", ExitCode.OK, "--executions 1");
+    }
+
+    @Test
     void shardsThatAllFailCanBeMerged() {
         Stream.of("1/2", "2/2").forEach(shard -> fuzz("overwritesFile", ExitCode.VIOLATION,
                 "--executions 2 --trials 2 --shard " + shard));
