@@ -36,6 +36,13 @@ public final class CollectorCalls {
         return Instructions.isSimulated() ? newCleaner() : Cleaner.create(factory);
     }
 
+    /**
+     * Keeps the real collector from running the JDK's finalizers. That of an unread HTTP response would close its
+     * socket in the middle of some later execution.
+     */
+    @Intercept.Body("java.lang.ref.Finalizer.register")
+    public static void registerFinalizer(Object object) {}
+
     @Intercept.Call("java.lang.ref.Cleaner.register")
     public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
         if (!Instructions.isSimulated()) {
