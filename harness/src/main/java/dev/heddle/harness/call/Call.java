@@ -17,6 +17,7 @@ public final class Call {
     private final CallSite site;
     private final Parties parties;
     private final String trigger;
+    private boolean replyToClient;
     private Leg request;
     private Leg reply;
     private BooleanSupplier connected = () -> false;
@@ -49,6 +50,12 @@ public final class Call {
         this.site = site;
         this.parties = parties;
         this.trigger = trigger;
+    }
+
+    static Call replyToClient(CallSite site, String node, String trigger) {
+        Call call = new Call(site, new Parties(node, null, null), trigger);
+        call.replyToClient = true;
+        return call;
     }
 
     public CallSite site() {
@@ -87,7 +94,7 @@ public final class Call {
     }
 
     public boolean isReplyToClient() {
-        return site.peer().equals(CallSite.CLIENT);
+        return replyToClient;
     }
 
     /** Returns true if the peer has yet to reply, on a connection that is still open. */

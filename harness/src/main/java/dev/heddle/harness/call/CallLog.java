@@ -98,8 +98,8 @@ public final class CallLog {
     /** Reports that a node has replied to a client's command in the last step. */
     public void replied(Node node, String command) {
         if (node.up() && !node.isServer()) {
-            CallSite site = new CallSite(CallSite.roleOf(node), CallSite.CLIENT, CallPurpose.ofReplyTo(command), "");
-            listener.accept(new Call(site, new Call.Parties(node.name(), null, null), triggerOn(node)));
+            CallSite site = new CallSite(CallSite.roleOf(node), "a client", CallPurpose.ofReplyTo(command), "");
+            listener.accept(Call.replyToClient(site, node.name(), triggerOn(node)));
         }
     }
 

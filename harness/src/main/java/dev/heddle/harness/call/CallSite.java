@@ -9,9 +9,6 @@ import dev.heddle.harness.delivery.Node;
  * @param location the application's innermost source line, or an empty string if a library makes the call by itself
  */
 public record CallSite(String caller, String peer, CallPurpose purpose, String location) {
-    /** The peer of a reply to a command. No node has such a name. */
-    static final String CLIENT = "a client";
-
     static String roleOf(Node node) {
         return node == null ? "" : node.name().replaceFirst("\\d+$", "*");
     }

@@ -191,8 +191,8 @@ class MergeCommandTest {
     @Test
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
-        Files.writeString(part, "{\"version\":3,\"outcome\":{}}");
-        assertRefused(part + " has format version 3, but this release of Heddle requires version 2;"
+        Files.writeString(part, "{\"version\":4,\"outcome\":{}}");
+        assertRefused(part + " has format version 4, but this release of Heddle requires version 3;"
                 + " use the same version");
         assertEquals(1, merge().err().lines().count());
     }
